@@ -91,6 +91,7 @@ const API_PUT = ["probe etcdctl put hello world", "wait 3000", "exec etcdctl get
  * passes only on a fast device, and any four devices in a row include one.
  */
 const LATE_PUT = ["wait 70000", `$ ${SIMPLE[0]}`];
+const WHY = ["click .entry__why[tabindex='0']", "look", "click .why .panel__head > :last-child"];
 const [PLAYGROUND, WORKBENCH] = ["?mode=playground", "?mode=workbench"];
 
 /** The common module also has everything that the starters have. @type {Record<string, Scenario[]>} */
@@ -126,6 +127,19 @@ export const SCENARIOS = {
       devices: 1,
     })),
     ...COMMON_LESSONS.map((name) => ({ query: `?lesson=${name}`, steps: ["wait 1000", "press", "look"] })),
+    // The first explanations: a put, a read through a follower, an expiry and an election.
+    {
+      query: PLAYGROUND,
+      steps: [
+        ...etcdctl("put a 1", "put a 2 --endpoints=127.0.0.1:22379", "get a").flatMap((line) => [`$ ${line}`, ...WHY]),
+        ...each("$", etcdctl("lease grant 2", "put b 1 --lease=$LEASE")),
+        "wait 4000",
+        ...WHY,
+        "click [data-act=kill-leader]",
+        "wait 8000",
+        ...WHY,
+      ],
+    },
     // The playground's first minute, so that it waits for code at most once.
     ...[1, 2, 3].map((scene) => ({
       query: PLAYGROUND,

@@ -7,13 +7,13 @@ import { Visitor } from "../visitor.mjs";
 
 const WORDS = {
   en: {
-    lost: /Dropped\..*put size big.* was entry #10 of term 2, stored on infra1 only/,
-    why: /was elected in term \d+ and didn't have this entry.*replaced it at \d+\.\d{3}/,
+    lost: /Dropped\..*put size big.* was never committed/,
+    why: /was elected without it in term \d+/,
     see: /^Go to \d/, request: "Request", inspect: "Inspect",
   },
   zh: {
-    lost: /已丢弃。.*put size big.* 是任期 2 的条目 #10，仅保存在 infra1 上/,
-    why: /在任期 \d+ 当选，其日志中没有该条目。.*取代/,
+    lost: /已丢弃。.*put size big.* 从未提交/,
+    why: /在任期 \d+ 当选时没有这个条目/,
     see: /^跳到 \d/, request: "请求", inspect: "详情",
   },
 };
@@ -83,9 +83,7 @@ async function requestTells(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await lose(visitor);
   await visitor.page.getByRole("tab", { name: "Request", exact: true }).click();
-  const text = visitor.byTestId("request-fate");
-  await text.waitFor();
-  assert.match((await text.innerText()).replaceAll("\n", " "), WORDS.en.lost);
+  await visitor.byTestId("request-way").getByRole("heading", { name: /^The request had no effect/ }).waitFor();
   await visitor.leave();
 }
 

@@ -11,20 +11,18 @@ const WORDS = {
     request: "Request",
     noMemory: /^This member is down\. It rebuilds the in-memory index/,
     value: "Value of r3",
-    forwarded: "forwarded to infra1: MsgProp",
-    way: /ms round trip$/,
-    renewed: "infra1 renews the lease in memory, without a log entry",
-    awaits: /^Watching keys with prefix job\/ on infra2, /,
+    forwarded: "infra2 forwarded the request to infra1",
+    renewed: "The leader infra1 restarted the lease’s countdown at 60 s",
+    awaits: "infra2 accepted the watch",
   },
   zh: {
     storage: "存储",
     request: "请求",
     noMemory: /^该成员已宕机。启动时会根据 key bucket 重建内存索引/,
     value: "r3 的值",
-    forwarded: "转发给 infra1：MsgProp",
-    way: /毫秒后得到响应$/,
-    renewed: "infra1 在内存中续约：不写日志条目",
-    awaits: /^正在 infra2 上等待 前缀为 job\/ 的 key/,
+    forwarded: "infra2 把请求转发给它认定的 Leader infra1",
+    renewed: "Leader infra1 把租约的倒计时重置为 60 秒",
+    awaits: "infra2 接受了对",
   },
 };
 
@@ -74,9 +72,7 @@ const way = (lang, options = {}) => async (browser, base) => {
   await visitor.exec("put job/1 wash --endpoints=127.0.0.1:22379");
   const shown = visitor.byTestId("request-way");
   await shown.getByText(words.forwarded).waitFor();
-  await shown.getByRole("img", { name: words.way }).waitFor();
-  assert.equal(await shown.locator('[data-longest="true"]').count(), 1);
-  assert.equal(await shown.locator("li").count(), 8, "from the client and back");
+  await shown.locator(".sequence__note").waitFor();
 
   // Of a stream, what came last.
   const granted = await visitor.exec("lease grant 60");
@@ -86,7 +82,6 @@ const way = (lang, options = {}) => async (browser, base) => {
   }, [line, shell]);
   await start(`lease keep-alive ${granted.stdout.split(" ")[1]} ${follower}`, "keeper");
   await shown.getByText(words.renewed).waitFor();
-  assert.equal(await shown.locator('.way-endpoints [data-asked="true"]').count(), 1);
   await start(`watch job/ --prefix ${follower}`, "watcher");
   await shown.getByText(words.awaits).waitFor();
   await fits(visitor.page);

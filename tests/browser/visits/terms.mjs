@@ -176,7 +176,7 @@ const request = (lang) => async (browser, base) => {
     await page.keyboard.press("Escape");
     await closed(visitor);
   };
-  await said(visitor.byTestId("request-way").locator("[data-explains=MsgApp]").first(), words.message);
+  await said(visitor.byTestId("request-way").locator("[data-explains=term]"), words.raftTerm);
   const field = (id, name) => visitor.byTestId(id).getByRole("rowheader", { name, exact: true });
   await said(field("tongue-answer", "raft_term").locator("span"), words.raftTerm);
   await field("tongue-stored", "lease").locator("span").click();

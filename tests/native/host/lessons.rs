@@ -15,7 +15,7 @@ fn is_step_finished(user: &User) -> bool {
 }
 
 /// Presses the main button until the step is finished.
-fn finish_step(user: &User) {
+pub(super) fn finish_step(user: &User) {
     user.wait_until(|| {
         if !user.clock().is_running() && !is_step_finished(user) {
             user.with_player(Player::press).expect("a command starts");

@@ -9,6 +9,7 @@ mod cluster_picture;
 mod commands;
 mod console;
 mod element;
+mod explanations;
 mod lessons;
 mod pictures;
 mod selection;

@@ -1,6 +1,6 @@
 //! The commands and the state of `ui_state`, for the crates that draw them.
 
 pub use ui_state::{
-    EdgePositions, InspectorTab, Layout, LayoutCommand, PanelId, PanelLayout, PhonePicture,
-    Selection, Splitter, UiCommand, UiState, WindowShape,
+    EdgePositions, ExplanationPath, InspectorTab, Layout, LayoutCommand, PanelId, PanelLayout,
+    PhonePicture, Selection, Splitter, UiCommand, UiState, WindowShape,
 };

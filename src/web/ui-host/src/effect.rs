@@ -19,6 +19,8 @@ pub enum Owner {
     /// The Workbench's cluster diagram.
     Cluster,
     GoEditor,
+    /// The explanation that the user has opened.
+    Explanation,
     /// The tour, a lesson's step, a slide or a puzzle. See [`crate::host::GuideControls`].
     Guide,
 }
@@ -37,6 +39,8 @@ pub enum Effect {
     Store(StoreEffect),
     Cluster(ClusterEffect),
     MarkCompileErrors,
+    /// Reveals the next row (`true`), or hides the last one.
+    RevealRow(bool),
     Guide(GuideAction),
 }
 
@@ -50,6 +54,7 @@ impl Effect {
             Self::Store(_) => Owner::Store,
             Self::Cluster(_) => Owner::Cluster,
             Self::MarkCompileErrors => Owner::GoEditor,
+            Self::RevealRow(_) => Owner::Explanation,
             Self::Guide(_) => Owner::Guide,
         }
     }

@@ -5,6 +5,7 @@ use session::view::Landmark;
 
 use crate::{
     edges::EdgePositions,
+    explanation::ExplanationPath,
     panels::{PanelLayout, WindowShape},
     playground::PhonePicture,
     targets::{InspectorTab, Mode, PanelId, Splitter},
@@ -23,6 +24,14 @@ pub enum UiCommand {
     SelectNext,
     /// Chooses the member whose store is shown. `None` restores the default.
     SelectMember(Option<usize>),
+    /// Opens an explanation, or closes it.
+    Explain(Option<ExplanationPath>),
+    /// Returns to the explanation that led to the open one, or else closes it.
+    LeaveExplanation,
+    /// Shows or hides the names of messages, disk syncs and times in explanations.
+    ToggleProtocol,
+    /// While presenting, reveals the open explanation's next row (`true`), or hides its last one.
+    RevealRow(bool),
     /// Opens or closes the playground's Go editor.
     ShowEditor(bool),
     /// Reports the picture in which the latest command's effect can be seen.

@@ -7,6 +7,7 @@
 
 mod command;
 mod edges;
+mod explanation;
 mod layout;
 mod panels;
 mod playground;
@@ -16,6 +17,7 @@ mod targets;
 
 pub use command::{LayoutCommand, UiCommand};
 pub use edges::EdgePositions;
+pub use explanation::ExplanationPath;
 pub use layout::Layout;
 pub use panels::{PanelLayout, WindowShape};
 pub use playground::{PhonePicture, PlaygroundLayout};

@@ -5,6 +5,7 @@ use playground_logic::Subject;
 use crate::{
     command::LayoutCommand,
     edges::EdgePositions,
+    explanation::ExplanationPath,
     layout::Layout,
     panels::WindowShape,
     playground::{PhonePicture, PlaygroundLayout},
@@ -19,6 +20,9 @@ pub struct UiState {
     workbench: Layout,
     playground: PlaygroundLayout,
     edges: EdgePositions,
+    explanation: Option<ExplanationPath>,
+    /// Whether explanations show the names of messages, disk syncs and times.
+    shows_protocol: bool,
 }
 
 impl UiState {
@@ -42,6 +46,14 @@ impl UiState {
         &self.edges
     }
 
+    pub fn explanation(&self) -> Option<&ExplanationPath> {
+        self.explanation.as_ref()
+    }
+
+    pub fn shows_protocol(&self) -> bool {
+        self.shows_protocol
+    }
+
     /// Returns the subject whose details the playground shows. A command or a log entry has none.
     pub fn details(&self) -> Option<&Subject> {
         self.selection
@@ -57,6 +69,7 @@ impl UiState {
             Some(self.playground.picture().as_str()),
             is_editor_open.then_some("editor"),
             self.details().map(|_| "details"),
+            self.explanation().map(|_| "why"),
         ];
         keywords.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
@@ -69,9 +82,20 @@ impl UiState {
     pub fn leave_session(&mut self) {
         self.selection = Selection::default();
         self.playground.chosen_picture = None;
+        self.explanation = None;
     }
 
+    pub fn explain(&mut self, path: Option<ExplanationPath>) {
+        self.explanation = path;
+    }
+
+    pub fn toggle_protocol(&mut self) {
+        self.shows_protocol = !self.shows_protocol;
+    }
+
+    /// Selecting something closes the explanation, which would hide it.
     pub fn select(&mut self, subject: Option<Subject>) {
+        self.explanation.take_if(|_| subject.is_some());
         self.selection.select(subject);
     }
 

@@ -1,5 +1,6 @@
-//! The web app's terminal, Go editor and list of requests.
+//! The web app's terminal, Go editor, explanations and list of requests.
 
+pub mod explanations;
 pub mod i18n;
 mod keyboard;
 pub mod program;

@@ -53,6 +53,8 @@ texts! {
     leader: &'static str = "leader", "Leader";
     follower: &'static str = "follower", "Follower";
     candidate: &'static str = "candidate", "Candidate";
+    /// The role of a pre-candidate, whose full name does not fit in a member.
+    pre_vote: &'static str = "pre-vote", "预投票";
     learner: &'static str = "learner", "Learner";
     down: &'static str = "down", "已宕机";
     frozen: &'static str = "frozen", "已冻结";

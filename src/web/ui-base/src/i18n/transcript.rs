@@ -6,11 +6,22 @@ use goprogram::{MISSING, translate_unsupported_error};
 use programs::Limit;
 use session::{
     commands::{IgnoredFlags, Notice, is_translatable_redis_command},
+    model::EntryContent,
     replace_control_chars,
     view::{Diagnostic, Line, LineKind},
 };
+use units::Say as _;
 
 impl Language {
+    /// Returns the sentence of a console entry that is a fault or an event.
+    pub fn sentence_of(self, content: &EntryContent) -> Option<String> {
+        match content {
+            EntryContent::Fault(fault) => Some(self.localize(&**fault)),
+            EntryContent::Event(event, _) => Some(event.say(self.speech())),
+            _ => None,
+        }
+    }
+
     /// Returns the text to show in place of `line`, if any. `typed` is the preceding command.
     pub fn localize_line(self, line: &Line, typed: &str) -> Option<String> {
         if let Some(fault_event) = &line.happening {
@@ -118,7 +129,6 @@ mod tests {
     use super::*;
     use session::{Input, Refusal, Seek, Session, commands::CommandError, view};
     use sim::Config;
-    use units::Say as _;
 
     /// Submits `lines` to a new session and returns the shell's transcript.
     fn run_and_get_transcript(lines: &str) -> Vec<view::Line> {

@@ -1,7 +1,7 @@
 //! Strings that explain the outcome of a write or a timeout, and suggest another member to try.
 
-use crate::drawing::formatting::{format_clock_time, short_command_label};
-use session::view::{RecordKind, Successor, Waiting, WriteOutcome as Write, WriteStatus};
+use crate::drawing::formatting::short_command_label;
+use session::view::{Waiting, WriteOutcome as Write, WriteStatus};
 use units::{Index, Say as _, Term, sentences};
 
 texts! {
@@ -13,7 +13,7 @@ texts! {
         |outcome| OutcomeSummary(outcome).to_string(),
         |outcome| OutcomeSummary(outcome).chinese();
 
-    /// Full explanation of a write's outcome.
+    /// Says in one sentence what became of a write.
     explanation: fn(&Write) -> String = |write| OutcomeExplanation(write).to_string(), |write| OutcomeExplanation(write).chinese();
 
     /// Explains an uncommitted write that no future leader can overwrite.
@@ -21,7 +21,7 @@ texts! {
 
     /// Explains a write that waits on a cut link. Takes the command.
     stalled: fn(&str) -> String =
-        |asked| format!("`{}` is stalled on a cut link. It can still be committed once the link is healed.", short_command_label(asked)),
+        |asked| format!("`{}` is stalled on a cut link, and can still be committed once that is healed.", short_command_label(asked)),
         |asked| format!("`{}` 滞留在被切断的链路上，链路恢复后仍可能被提交。", short_command_label(asked));
 
     /// Names the member at which a command with several endpoints failed.
@@ -163,8 +163,8 @@ sentences! { OutcomeExplanation<'_>:
         "`{asked}` 正在发往 Leader。";
     Self(Write { outcome: WriteStatus::Open, entry, asked, held_by }) =>
         [asked = short_command_label(asked), place = EntryPosition(*entry), held = StoredOn(held_by)]
-        "`{asked}` is {place}, stored on {held}. It may still be committed or overwritten.",
-        "`{asked}` 是{place}，{held}。之后可能被提交，也可能被覆盖。";
+        "`{asked}` is {place}, stored on {held}, and may still be committed or overwritten.",
+        "`{asked}` 是{place}，{held}，之后可能被提交，也可能被覆盖。";
     Self(Write { outcome: WriteStatus::Waits { member }, asked, .. }) =>
         [member, asked = short_command_label(asked)]
         "{member} has no leader, so it can't propose `{asked}` yet.",
@@ -183,31 +183,21 @@ sentences! { OutcomeExplanation<'_>:
         "`{asked}` 是{place}{made||，revision {revision}}。";
     Self(Write { outcome: WriteStatus::Lost { .. }, entry, asked, held_by }) =>
         [asked = short_command_label(asked), place = EntryPosition(*entry), held = StoredOn(held_by)]
-        "`{asked}` was {place}, stored on {held}. A crash or disk failure erased the entry.",
+        "`{asked}` was {place}, stored on {held}, until a crash or disk failure erased it.",
         "`{asked}` 是{place}，{held}，已因进程崩溃或磁盘故障丢失。";
-    Self(Write { outcome: WriteStatus::Replaced { at, by }, entry, asked, held_by }) => [
-        asked = short_command_label(asked), place = EntryPosition(*entry), held = StoredOn(held_by), term = by.term,
-        known = by.leader.is_some(), leader = by.leader, new = ReplacementEntry(by), index = by.index,
-        gone = at.is_some(), at = at.map(format_clock_time),
-        same = entry.is_some_and(|(index, _)| index == by.index),
-    ]
-        "`{asked}` was {place}, stored on {held} and never committed. \
-         {known|A new leader|{leader}} was elected in term {term} and didn't have this entry. \
-         {gone|{new} takes its place. The old entry will be discarded when the leader's log is \
-         replicated|{same|The entry was discarded at {at} because the logs diverged at entry \
-         {index}|{new} replaced it at {at}}}.",
-        "`{asked}` 是{place}，{held}，未提交。{known|新的 Leader|{leader}} 在任期 {term} 当选，\
-         其日志中没有该条目。{gone|{new} 取代了它，旧条目会在同步 Leader 的日志时被丢弃|\
-         {same|Leader 的日志从 {index} 起与之不同，该条目于 {at} 被丢弃|{new} 于 {at} 取代了它}}。";
+    Self(Write { outcome: WriteStatus::Replaced { by, .. }, asked, .. }) =>
+        [asked = short_command_label(asked), term = by.term, known = by.leader.is_some(), leader = by.leader]
+        "`{asked}` was never committed, and {known|a new leader|{leader}} was elected without it in term {term}.",
+        "`{asked}` 从未提交，{known|新的 Leader|{leader}} 在任期 {term} 当选时没有这个条目。";
 }
 
 struct AwaitsCommit<'a>(&'a Write);
 
 sentences! { AwaitsCommit<'_>:
-    Self(Write { entry, asked, held_by, .. }) =>
-        [asked = short_command_label(asked), place = EntryPosition(*entry), held = StoredOn(held_by)]
-        "`{asked}` is {place}, stored on {held}. Only a member that has it can be elected, so it is committed once a leader reaches a quorum.",
-        "`{asked}` 是{place}，{held}。只有存有它的成员才能当选，所以只要 Leader 联系得上多数派，它就会被提交。";
+    Self(Write { entry, asked, .. }) =>
+        [asked = short_command_label(asked), place = EntryPosition(*entry)]
+        "`{asked}` is {place}, and is committed once a leader reaches a quorum, because only a member that has it can be elected.",
+        "`{asked}` 是{place}，没有这个条目的成员无法当选，所以只要 Leader 联系得上多数派，它就会被提交。";
 }
 
 /// Formats a log entry's index and term, or nothing if there is no entry.
@@ -226,17 +216,4 @@ struct StoredOn<'a>(&'a [String]);
 sentences! { StoredOn<'_>:
     Self([one]) => [one] "{one} only", "仅保存在 {one} 上";
     Self(names) => [names, all = join_with_and(names)] "{all}", "保存在 {names} 上";
-}
-
-/// Formats the entry that replaced a dropped one.
-struct ReplacementEntry<'a>(&'a Successor);
-
-sentences! { ReplacementEntry<'_>:
-    Self(Successor { index, asked: Some(asked), .. }) => [index, asked = short_command_label(asked)]
-        "The new entry {index} (`{asked}`)",
-        "新条目 {index}（`{asked}`）";
-    Self(Successor { index, kind: Some(RecordKind::Empty), .. }) => [index]
-        "The new entry {index} (the leader's initial empty entry)",
-        "新条目 {index}（Leader 当选后写入的空条目）";
-    Self(Successor { index, .. }) => [index] "The new entry {index}", "新条目 {index}";
 }

@@ -259,6 +259,7 @@ impl ClusterRenderer<'_> {
             (Power::Frozen, _) => ("down", strings.labels.frozen),
             (_, Role::Leader) => ("leader", strings.labels.leader),
             (_, Role::Candidate) => ("candidate", strings.labels.candidate),
+            (_, Role::PreCandidate) => ("follower", strings.labels.pre_vote),
             _ if member.learner => ("follower", strings.labels.learner),
             _ => ("follower", strings.labels.follower),
         };

@@ -14,6 +14,7 @@ ui_base::texts! {
             Picture::Votes => "Votes",
             Picture::Majorities => "Two majorities",
             Picture::Request => "Request",
+            Picture::Why => "Why?",
             Picture::Storage => "Storage",
             Picture::Pages => "Database file",
             Picture::Program => "Program",
@@ -27,6 +28,7 @@ ui_base::texts! {
             Picture::Votes => "投票",
             Picture::Majorities => "两个多数派",
             Picture::Request => "请求",
+            Picture::Why => "为什么？",
             Picture::Storage => "存储结构",
             Picture::Pages => "数据库文件",
             Picture::Program => "程序",
@@ -62,6 +64,7 @@ ui_base::texts! {
         |name, term, votes, all| format!("{name} 在任期 {term} 当选：{all} 票中得到 {votes} 票");
 
     no_votes: &'static str = "Vote requests and their answers will appear here.", "投票请求和回答会显示在这里。";
+    no_event: &'static str = "There is no event or failed command to explain.", "没有可以解释的事件或失败的命令。";
     no_request: &'static str = "The next request will be traced here.", "下一个请求的路径会显示在这里。";
 
     /// The name and description of each storage structure: the WAL, the tree index and the

@@ -26,7 +26,10 @@ use wasm_bindgen_futures::spawn_local;
 
 use crate::share_url;
 use session::link::{fragment, packed};
-use ui_base::platform::{compression, route::Route};
+use ui_base::{
+    command::UiCommand,
+    platform::{compression, route::Route},
+};
 use ui_host::host::{
     Host,
     links::{self, open_link},
@@ -68,8 +71,12 @@ pub(crate) async fn decode_fragment(fragment: &str) -> Option<String> {
 /// Opens the session in the URL's fragment, if there is one.
 pub fn open_link_in_url(host: &Host) {
     if let Some(fragment) = Route::current().fragment() {
-        let host = host.clone();
-        // The notice bar reports any error.
-        spawn_local(async move { drop(open_link(&host, &fragment).await) });
+        let (host, explanation) = (host.clone(), Route::current().explanation());
+        spawn_local(async move {
+            // The notice bar reports any error.
+            if matches!(open_link(&host, &fragment).await, Ok(true)) {
+                host.dispatch(UiCommand::Explain(explanation));
+            }
+        });
     }
 }

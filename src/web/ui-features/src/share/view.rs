@@ -22,8 +22,10 @@ impl SharedView {
     /// Returns the link, without the session. Returns `None` if the app has no public URL.
     pub(super) fn url(&self) -> Option<String> {
         let route = Route::current();
+        let explanation = route.explanation();
         let route = match self {
-            Self::Workbench => return share_url::public_base_url(),
+            Self::Workbench if explanation.is_none() => return share_url::public_base_url(),
+            Self::Workbench => route.settings().without_presentation(),
             // A slide exists only in its lecture.
             Self::Page(Screen::Slide) => route,
             // The URL may say more than the screen, but an iframe's does not follow the screen.
@@ -34,6 +36,6 @@ impl SharedView {
                 .without_presentation()
                 .with_screen(Mode::Learn, screen),
         };
-        share_url::public_url(&route)
+        share_url::public_url(&route.with_explanation(explanation.as_ref()))
     }
 }

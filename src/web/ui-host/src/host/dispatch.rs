@@ -18,7 +18,10 @@ use crate::{
 };
 use session::view::Landmark;
 use ui_base::{
-    command::{InspectorTab, LayoutCommand, PanelId, Splitter, UiCommand, UiState, WindowShape},
+    command::{
+        ExplanationPath, InspectorTab, LayoutCommand, PanelId, Splitter, UiCommand, UiState,
+        WindowShape,
+    },
     platform::route::Mode,
 };
 
@@ -61,6 +64,10 @@ impl Host {
             UiCommand::SelectPrevious => self.change_ui(|ui| ui.move_in_selection_history(-1)),
             UiCommand::SelectNext => self.change_ui(|ui| ui.move_in_selection_history(1)),
             UiCommand::SelectMember(member) => self.change_ui(|ui| ui.select_member(member)),
+            UiCommand::Explain(path) => self.explain(path),
+            UiCommand::LeaveExplanation => self.leave_explanation(),
+            UiCommand::ToggleProtocol => self.change_ui(UiState::toggle_protocol),
+            UiCommand::RevealRow(is_forward) => self.delegate(Effect::RevealRow(is_forward)),
             UiCommand::ShowEditor(is_open) => self.show_editor(is_open),
             UiCommand::SuggestPicture(picture) => self.change_ui(|ui| ui.suggest_picture(picture)),
             UiCommand::ChoosePicture(picture) => self.change_ui(|ui| ui.choose_picture(picture)),
@@ -114,6 +121,25 @@ impl Host {
     /// app can show only pictures, and a new mode is rendered later.
     fn require_workbench(&self) -> Option<()> {
         (self.ui().mode() == Mode::Workbench && self.is_shown(Owner::Workbench)).then_some(())
+    }
+
+    /// The Workbench shows an explanation in its Request tab.
+    fn explain(&self, path: Option<ExplanationPath>) -> Outcome {
+        let path = path.filter(|path| self.can_explain(path.entry));
+        let is_open = path.is_some();
+        let mut effects = self.set_explanation(path).then(Vec::new)?;
+        if is_open {
+            effects.extend(
+                self.change_layout(&LayoutCommand::SelectTab(InspectorTab::Request))
+                    .unwrap_or_default(),
+            );
+        }
+        Some(effects)
+    }
+
+    fn leave_explanation(&self) -> Outcome {
+        let path = self.ui().explanation()?.clone();
+        self.explain(path.parent())
     }
 
     fn show_editor(&self, is_open: bool) -> Outcome {

@@ -118,6 +118,7 @@ impl Host {
     /// commands, such as `sim pause`, cause no fork.
     pub fn type_lines(&self, shell: &str, lines: impl IntoIterator<Item = String>) {
         let lines: Vec<String> = lines.into_iter().collect();
+        self.close_explanation();
         if self.forward_commands(&lines) {
             return;
         }

@@ -13,6 +13,7 @@ mod display;
 mod earlier_clusters;
 mod editing;
 mod effect_owners;
+mod explanations;
 mod external_clients;
 mod external_files;
 mod frame_loop;
@@ -102,6 +103,8 @@ struct HostState {
     session_id: Cell<u32>,
     /// The number of times that the user has jumped or stepped to another point in simulated time.
     seek_count: Cell<u32>,
+    /// The number of inputs when an explanation was last opened.
+    inputs_when_explained: Cell<usize>,
     /// The wall-clock time at which running texts, such as countdowns, were last updated.
     last_text_update_ms: Cell<f64>,
     prefers_reduced_motion: bool,
@@ -170,6 +173,7 @@ impl Host {
             cluster: RefCell::default(),
             session_id: Cell::new(0),
             seek_count: Cell::new(0),
+            inputs_when_explained: Cell::default(),
             last_text_update_ms: Cell::new(0.0),
             prefers_reduced_motion: browser::matches_media("(prefers-reduced-motion: reduce)"),
             startup_progress: Cell::new(if browser::window().is_none() {

@@ -203,6 +203,7 @@ impl Host {
 
     /// Notifies panels of a change that was not caused by time passing, such as a user action.
     pub fn notify_changed(&self) {
+        self.close_outdated_explanation();
         let notifier = &self.inner.render_schedule;
         notifier.action_count.set(notifier.action_count.get() + 1);
         self.wake();

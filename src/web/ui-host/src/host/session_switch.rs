@@ -56,7 +56,7 @@ impl Host {
     }
 
     /// Returns the key by which history entries refer to the active session, also after a reload.
-    pub(super) fn session_key(&self) -> String {
+    pub fn session_key(&self) -> String {
         if self.panel_state(SESSION_KEY).is_empty() {
             self.set_panel_state(SESSION_KEY, js_sys::Math::random().to_bits().to_string());
         }

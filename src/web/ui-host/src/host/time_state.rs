@@ -103,7 +103,7 @@ impl Host {
     /// external clients, which run in real time.
     pub(super) fn reason_to_wait(&self) -> Option<TimeState> {
         let (clock, typing) = (self.inner.clock.borrow(), &self.inner.attention);
-        if self.is_waiting_for_dialog() {
+        if self.is_waiting_for_dialog() || self.is_waiting_for_explanation() {
             Some(TimeState::Paused)
         } else if typing.is_looking_ahead.get()
             && clock.goal_run.is_none()

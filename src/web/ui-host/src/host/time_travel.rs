@@ -104,6 +104,7 @@ impl Host {
     pub(super) fn begin_navigation(&self) {
         self.inner.fork_offer.take();
         self.inner.seek_count.set(self.navigation_count() + 1);
+        self.close_explanation();
     }
 
     /// Returns how many times the user has sought, stepped or changed branches.

@@ -2,17 +2,18 @@
 
 pub mod composer;
 pub mod console;
+pub mod explanations;
 pub mod paste;
 pub mod program;
 pub mod requests;
 pub mod terminal;
-pub mod waterfall;
 
 ui_base::sections! {
     pub trait TerminalStrings;
 
     composer: Composer,
     console: Console,
+    explanations: Explanations,
     /// Strings for the preview of pasted commands.
     paste: Paste,
     /// Strings for the Go editor and debugger.
@@ -20,5 +21,4 @@ ui_base::sections! {
     /// Strings for the Request tab.
     requests: Requests,
     terminal: Terminal,
-    waterfall: Waterfall,
 }

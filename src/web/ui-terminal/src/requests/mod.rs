@@ -1,27 +1,35 @@
-//! The Request tab. It shows the request that the selected command sent, written as an etcdctl
+//! The Request tab. It explains the request that the selected command sent, and shows it as an etcdctl
 //! command, Go code, a gRPC message and a curl command, followed by the response's fields. If no
-//! command is selected, the tab shows the most recent request.
+//! command is selected, the tab shows the most recent request. *Why?* opens here too.
 //!
 //! The texts come from the session. This module only lays them out and copies them.
 
 mod forms;
 mod response;
-mod waterfall;
 
 use yew::prelude::*;
 
-use crate::i18n::TerminalStrings as _;
+use crate::{
+    explanations::{ExplanationPanel, RequestExplanation, render_protocol_switch},
+    i18n::TerminalStrings as _,
+};
 use forms::RequestForms;
 pub use forms::render_clientv3_op;
-use response::{render_response, render_write_outcome};
+use response::render_response;
 use ui_base::drawing::pieces::IncrementalChildren;
-use ui_host::{PanelProps, follow::Subject};
-pub use waterfall::RequestWaterfall;
+use ui_host::{PanelProps, follow::Subject, host::use_host_value};
 
 /// The inspector tab that shows a request, its path through the cluster and its response.
 #[component]
 pub fn Requests(pane: &PanelProps) -> Html {
     let chosen = use_state_eq(|| 0_usize);
+    let (is_explaining, shows_protocol) = use_host_value(&pane.host, |host| {
+        let ui = host.ui();
+        (ui.explanation().is_some(), ui.shows_protocol())
+    });
+    if is_explaining {
+        return html! { <ExplanationPanel ..pane.clone() /> };
+    }
     let strings = pane.words;
     let target = Subject::trace_target(pane.follow.traced.as_ref());
     let requests = pane.host.read(|session| session.requests(&target));
@@ -47,15 +55,16 @@ pub fn Requests(pane: &PanelProps) -> Html {
             <p class="requests-of">
                 <code lang="en">{ &requests.command }</code>
                 if !has_selection { <span class="muted">{ strings.requests().last }</span> }
+                <span class="grow" />
+                { render_protocol_switch(&pane.host, strings) }
             </p>
             if requests.calls.len() > 1 {
                 <div class="why-whose" role="group" aria-label={strings.requests().calls}>
                     { for (0..requests.calls.len()).map(call_button) }
                 </div>
             }
-            { render_write_outcome(call, strings) }
             <IncrementalChildren>
-                <RequestWaterfall host={pane.host.clone()} of={call.key} words={strings} />
+                <RequestExplanation host={pane.host.clone()} of={call.key} words={strings} {shows_protocol} />
                 <RequestForms call={call.clone()} words={strings} />
                 { render_response(call, strings) }
             </IncrementalChildren>

@@ -5,26 +5,9 @@ use yew::prelude::*;
 use crate::i18n::TerminalStrings as _;
 use session::view::{FieldRow, RequestDetail};
 use ui_base::{
-    drawing::{
-        glossary::{FieldTerm, render_glossary_term},
-        prose::render_prose,
-    },
+    drawing::glossary::{FieldTerm, render_glossary_term},
     i18n::Strings,
 };
-
-/// Renders the actual outcome of a write whose client got no definite response, such as whether it
-/// was committed. Renders nothing for other requests.
-pub(super) fn render_write_outcome(call: &RequestDetail, strings: &Strings) -> Html {
-    let Some(outcome) = &call.fate else {
-        return Html::default();
-    };
-    html! {
-        <p class="requests-fate" data-testid="request-fate">
-            <b>{ (strings.write_outcome.summary)(&outcome.outcome) }</b>{ " " }
-            { render_prose(&(strings.write_outcome.explanation)(outcome)) }
-        </p>
-    }
-}
 
 /// Renders the fields of the response, or the error, or a note that there is no response.
 pub(super) fn render_response(call: &RequestDetail, strings: &Strings) -> Html {

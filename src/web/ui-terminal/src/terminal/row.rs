@@ -100,7 +100,7 @@ pub(super) fn Row(props: &Props) -> Html {
 }
 
 /// Whether the line is part of a table printed by `-w table`.
-fn is_table_line(line: &Line) -> bool {
+pub(super) fn is_table_line(line: &Line) -> bool {
     // etcdctl 3.5 draws tables with ASCII, and 3.7 with box-drawing characters.
     let prefixes = ["+--", "| ", "┌", "│", "├", "└"];
     line.kind == LineKind::Out && prefixes.iter().any(|text| line.text.starts_with(text))

@@ -44,16 +44,14 @@ pub(super) fn render_command_outcome_rows(
             session.has_stalled_write(context.shell, id),
         )
     });
-    // Only the first row names the member.
-    let mut sent_to = member.map(|member| (context.strings.write_outcome.sent_to)(&member));
     let is_running = command.did.as_ref().is_none_or(|did| did.exit.is_none());
     // While the command runs, the waiting row explains the delay, so show only lost writes.
     let settled = |fate: &&WriteOutcome| !is_running || fate.outcome.is_lost();
     let writes = aftermath.writes.iter().filter(settled).enumerate();
-    let row =
-        |(index, fate)| render_write_outcome_row(context, fate, index, sent_to.take(), is_stalled);
+    let row = |(index, fate)| render_write_outcome_row(context, fate, index, is_stalled);
     let mut rows: Vec<Html> = writes.map(row).collect();
-    let sent_to = sent_to.filter(|_| !is_running);
+    let member = member.filter(|_| !is_running && rows.is_empty());
+    let sent_to = member.map(|member| (context.strings.write_outcome.sent_to)(&member));
     rows.extend(render_no_response_row(context, &aftermath, id, sent_to));
     rows
 }
@@ -71,7 +69,6 @@ fn render_write_outcome_row(
     context: OutcomeContext<'_>,
     fate: &WriteOutcome,
     index: usize,
-    sent_to: Option<String>,
     is_stalled: bool,
 ) -> Html {
     let strings = &context.strings.write_outcome;
@@ -89,7 +86,6 @@ fn render_write_outcome_row(
             data-fate={outcome_css_name(&fate.outcome)} lang={context.strings.language.tag()}>
             <span class="text">
                 <b>{ (strings.summary)(&fate.outcome) }</b>{ " " }
-                if let Some(sent_to) = sent_to { { sent_to }{ " " } }
                 { render_prose(&explanation) }
             </span>
             { render_show_entry_button(context, fate) }

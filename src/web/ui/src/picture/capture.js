@@ -17,6 +17,8 @@ export const WIDTHS = { wide: 670, narrow: 356 };
     @type {Record<string, number>} */
 const MIN_WIDTHS = { log: 430, program: 470, redis: 470 };
 const MAX_HEIGHT = 640;
+/** An explanation is read from top to bottom, so it is never cut off. @type {Record<string, number>} */
+const MAX_HEIGHTS = { why: 2400, request: 2400 };
 
 /** Pictures start at these heights, or else at `MIN_HEIGHT`, and grow until their content fits.
     @type {Record<string, number>} */
@@ -58,8 +60,9 @@ export async function resize(picture, kind, width, minHeight = 0) {
     await rendered();
     // A program is shown as an excerpt around its highlighted line.
     const hidden = kind === "program" ? 0 : hiddenHeight(picture);
-    if (hidden < 2 || height === MAX_HEIGHT) break;
-    height = Math.min(height + hidden + 4, MAX_HEIGHT);
+    const limit = MAX_HEIGHTS[kind] ?? MAX_HEIGHT;
+    if (hidden < 2 || height === limit) break;
+    height = Math.min(height + hidden + 4, limit);
   }
   picture.querySelector(".program-head")?.setAttribute("style", "display: none");
   picture.querySelector(".log-picture")?.scrollTo({ left: 100_000 });
@@ -128,7 +131,9 @@ export function describe(picture) {
   const title =
     picture.querySelector(":scope > h2")?.textContent ??
     (picture.querySelector("[aria-label]:is(section)") ?? picture).ariaLabel;
-  const summary = picture.querySelector("[data-testid=cluster-summary], [data-testid=store-sentence]")?.textContent;
+  const summary = picture.querySelector(
+    "[data-testid=cluster-summary], [data-testid=store-sentence], .sequence h3",
+  )?.textContent;
   return [title, summary].filter(Boolean).join(": ");
 }
 

@@ -8,7 +8,11 @@ use yew::prelude::*;
 
 use session::PaneData;
 use ui_base::{
-    platform::{browser, route::history},
+    command::{ExplanationPath, UiCommand},
+    platform::{
+        browser,
+        route::{Route, history},
+    },
     prefs::Prefs,
 };
 use ui_features::{presentation, screens, share};
@@ -22,6 +26,9 @@ pub(super) fn use_router(host: &Host, prefs: Prefs) {
             let listener = history::on_navigation(move || {
                 // These belong to the browser tab, not to one of its history entries.
                 prefs.update_url();
+                if is_only_explanation_different(&host) {
+                    return host.dispatch(UiCommand::Explain(Route::current().explanation()));
+                }
                 presentation::follow_navigation();
                 host.request_url();
                 let entry = history::current_entry();
@@ -37,12 +44,46 @@ pub(super) fn use_router(host: &Host, prefs: Prefs) {
         });
     }
     use_url_updates(host);
+    use_explanation_in_url(host);
     let host = host.clone();
     use_effect(move || {
         if host.is_screen_request_waiting()
             && !matches!(host.restore_status(), RestoreStatus::Restoring { .. })
         {
+            let explanation = Route::current().explanation();
             screens::open_url(&host);
+            host.dispatch(UiCommand::Explain(explanation));
+        }
+    });
+}
+
+/// Whether Back or Forward has stayed on the same screen of the same session.
+fn is_only_explanation_different(host: &Host) -> bool {
+    let route = Route::current();
+    let is_same_session = |entry: history::Entry| {
+        entry.mode == host.mode() && entry.session_key == host.session_key()
+    };
+    route.explanation().as_ref() != host.ui().explanation()
+        && history::current_entry().is_some_and(is_same_session)
+        && (route.has_session() || route.screen() == screens::current(host))
+}
+
+/// Keeps the open explanation in the URL. Opening one, or one of its causes, adds a history entry, so that
+/// Back leaves it.
+#[hook]
+fn use_explanation_in_url(host: &Host) {
+    let (path, written) = (host.ui().explanation().cloned(), use_mut_ref(|| None));
+    use_effect_with(path, move |path| {
+        let (route, earlier) = (Route::current(), written.replace(path.clone()));
+        if earlier != *path && route.explanation() != *path && !browser::is_in_iframe() {
+            let depth =
+                |path: &Option<ExplanationPath>| path.as_ref().map(|path| path.causes.len());
+            let route = route.with_explanation(path.as_ref());
+            history::write(
+                &route,
+                history::current_entry().as_ref(),
+                depth(path) > depth(&earlier),
+            );
         }
     });
 }

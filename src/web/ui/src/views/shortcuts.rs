@@ -22,12 +22,15 @@ use ui_features::{presentation, screens::lecture};
 use ui_host::host::{Host, Session};
 
 /// Handles Escape. An open popover or dialog is left to close itself. Otherwise, the first
-/// applicable action is taken: discard an action that was attempted in the past, return to the
+/// applicable action is taken: leave an explanation, discard an action that was attempted in the past, return to the
 /// present, clear the selection, or restore a maximized panel.
 fn on_escape(host: &Host, document: &Document) -> Option<()> {
     let open = document.query_selector(":popover-open, dialog[open]");
     if matches!(open, Ok(Some(_))) {
         return None;
+    }
+    if host.try_dispatch(UiCommand::LeaveExplanation) {
+        return Some(());
     }
     if host.deferred_action().is_some() {
         host.discard_deferred_action();

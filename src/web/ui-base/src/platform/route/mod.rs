@@ -9,6 +9,8 @@ mod tests;
 
 use std::fmt;
 
+use ui_state::ExplanationPath;
+
 pub use param::Param;
 pub use screen::Screen;
 pub use ui_state::Mode;
@@ -56,6 +58,19 @@ impl Route {
 
     pub fn has(&self, param: Param) -> bool {
         self.pairs.iter().any(|pair| has_name(pair, param))
+    }
+
+    /// Returns the explanation that the URL opens.
+    pub fn explanation(&self) -> Option<ExplanationPath> {
+        self.get(Param::Why)?.parse().ok()
+    }
+
+    #[must_use]
+    pub fn with_explanation(self, path: Option<&ExplanationPath>) -> Self {
+        match path {
+            Some(path) => self.with(Param::Why, &path.to_string()),
+            None => self.without(Param::Why),
+        }
     }
 
     /// Returns the fragment, including the `#`.

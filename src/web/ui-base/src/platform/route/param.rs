@@ -41,6 +41,7 @@ params! {
     Task "task" Page "lessons",
     Sheet "sheet" Page "lessons",
     Scene "scene" Page "learn",
+    Why "why" Page "",
     Puzzle "puzzle" Page "learn",
     Moves "moves" Page "",
     Fix "fix" Page "",

@@ -186,6 +186,9 @@ fn undo_in_playground(host: &Host) -> bool {
 
 /// Handles a press of the clicker, in a lecture or outside one. Returns whether the press had a meaning.
 pub fn press_clicker(host: &Host, direction: Direction) -> bool {
+    if host.try_dispatch(UiCommand::RevealRow(direction == Direction::Forward)) {
+        return true;
+    }
     let press = || match direction {
         Direction::Forward => host.try_dispatch(UiCommand::NextSlide),
         Direction::Backward => {

@@ -28,7 +28,8 @@ fn steps_showing(lesson: &Lesson, panel: Picture) -> usize {
 
 /// Returns a step's pictures from left to right, without the terminal. The more steps show a picture,
 /// the further left it is. The first stays on screen throughout if most steps show it, except
-/// in an unfinished task, where it could give the answer away.
+/// in an unfinished task, where it could give the answer away. For the same reason, an explanation waits
+/// for the end of its step.
 pub(super) fn arrange_pictures(lesson: &Lesson, step: &Step, is_finished: bool) -> Vec<Picture> {
     let mut panels: Vec<Picture> = Vec::new();
     for panel in lesson
@@ -61,11 +62,12 @@ pub(super) fn arrange_pictures(lesson: &Lesson, step: &Step, is_finished: bool) 
     panels
         .iter()
         .filter_map(|panel| named(*panel).or(stays(*panel).then_some(*panel)))
+        .filter(|picture| is_finished || *picture != Picture::Why)
         .collect()
 }
 
 /// Returns the pictures for a projector, which has room for `current` and one other, and those that the
-/// presenter can switch to. The two majorities need the whole width.
+/// presenter can switch to. The two majorities and an explanation need the whole width.
 pub(super) fn for_projector(
     pictures: &[Picture],
     current: Option<Picture>,
@@ -76,7 +78,8 @@ pub(super) fn for_projector(
         others.filter(|other| !pictures.iter().any(|picture| panel_of(*picture) == *other)),
     );
     let second = pictures.iter().copied().find(|picture| {
-        Some(*picture) != current && ![Some(*picture), current].contains(&Some(Picture::Majorities))
+        let is_wide = |picture| matches!(picture, Some(Picture::Majorities | Picture::Why));
+        Some(*picture) != current && !is_wide(Some(*picture)) && !is_wide(current)
     });
     let shown = choices
         .iter()

@@ -7,6 +7,7 @@ mod pages;
 mod request;
 mod storage;
 mod votes;
+mod why;
 
 use std::rc::Rc;
 
@@ -17,7 +18,8 @@ use crate::{homework::version::LessonVersion, i18n::FeatureStrings as _};
 use lesson::{Highlight, Lesson, Picture, Step, Target};
 use session::{PaneData, play::Progress};
 use ui_base::{
-    components::Segmented, drawing::spotlight::Spotlight, i18n::Strings, platform::browser,
+    command::UiCommand, components::Segmented, drawing::spotlight::Spotlight, i18n::Strings,
+    platform::browser,
 };
 use ui_cluster::{
     cluster::{ClusterPicture, LessonOptions},
@@ -27,6 +29,7 @@ use ui_cluster::{
 use ui_host::{PanelProps, use_panel_updates};
 use ui_store::store::{Store, callouts::LessonPresentation, heap::LeaseHeap};
 use ui_terminal::{
+    explanations::ExplanationPanel,
     program::Program,
     terminal::{Console, LessonClient, Usage},
 };
@@ -62,6 +65,16 @@ impl Props {
                 .host
                 .read(session::Session::lesson)
                 .is_some_and(|source| LessonVersion::begun_as_homework(&source).is_none())
+    }
+
+    /// Whether the step is neither a task nor part of homework, where an explanation could give away an answer.
+    fn offers_why(&self) -> bool {
+        self.current_step().is_some_and(|step| step.task.is_none()) && !self.is_homework()
+    }
+
+    fn is_homework(&self) -> bool {
+        let source = self.pane.host.read(session::Session::lesson);
+        source.is_some_and(|source| LessonVersion::begun_as_homework(&source).is_some())
     }
 
     fn cluster_options(&self) -> LessonOptions {
@@ -144,9 +157,7 @@ pub(super) fn Pictures(props: &Props) -> Html {
         _ => (vec![Picture::Cluster], "true"),
     };
     let is_about_output = named.first() == Some(&Picture::Terminal);
-    let named = named
-        .iter()
-        .filter(|picture| **picture != Picture::Terminal);
+    let named = named.iter().filter(|picture| pictures.contains(picture));
     let all_highlights = props
         .current_step()
         .map_or(&[][..], |step| &step.highlights);
@@ -155,9 +166,11 @@ pub(super) fn Pictures(props: &Props) -> Html {
             .iter()
             .any(|highlight| highlight.target.is_drawn_in(**picture))
     };
-    let main = named
-        .clone()
-        .find(has_highlight)
+    // An explanation needs the whole width, so it shares its place with the other pictures.
+    let is_tabbed = pictures.contains(&Picture::Why);
+    let explanation = named.clone().next().filter(|first| **first == Picture::Why);
+    let main = explanation
+        .or(named.clone().find(has_highlight))
         .or(named.clone().next())
         .or(pictures.first())
         .copied();
@@ -170,6 +183,7 @@ pub(super) fn Pictures(props: &Props) -> Html {
         props.visit,
         props.seen.current_step,
         improvisation.is_some(),
+        is_tabbed,
     );
     let chosen = use_state_eq(|| None);
     let current = chosen
@@ -186,6 +200,10 @@ pub(super) fn Pictures(props: &Props) -> Html {
         |_| 2,
     );
     use_scroll_to_highlights(props, current);
+    let (offers_why, host) = (props.offers_why(), props.pane.host.clone());
+    use_effect_with(props.seen.current_step, move |_| {
+        move || host.dispatch(UiCommand::Explain(None))
+    });
 
     let card = |picture: &Picture| {
         let title = match (
@@ -194,7 +212,7 @@ pub(super) fn Pictures(props: &Props) -> Html {
                 .current_step()
                 .and_then(|step| step.program.as_deref()),
         ) {
-            (Picture::Store | Picture::Heap, _) => None,
+            (Picture::Store | Picture::Heap | Picture::Why, _) => None,
             (Picture::Program, name) => name,
             _ => Some((strings.pictures().title)(*picture)),
         };
@@ -227,12 +245,13 @@ pub(super) fn Pictures(props: &Props) -> Html {
         .map(|lesson| lesson_clients(lesson, step, strings));
     html! {
         <ContextProvider<Spotlight> context={spotlight.clone()}>
-            <div class="pictures" data-count={pictures.len().to_string()}
+            <div class="pictures" data-count={pictures.len().to_string()} data-tabbed={is_tabbed.then_some("true")}
                 data-commands={commands.to_string()} data-large-terminal={terminal_size} data-output={is_about_output.to_string()}>
                 <div key={props.visit} class="picture-cards">{ for pictures.iter().map(card) }</div>
                 <div key="tabs" class="picture-tabs"><Segmented label={strings.pictures().tabs} options={titles} {selected} {onselect} /></div>
+                if offers_why { <ExplanationPanel key="why" ..props.pane.clone() /> }
             </div>
-            <Console key={props.visit} pane={props.pane.clone()} {usage} clients={clients.unwrap_or_default()} />
+            <Console key={props.visit} pane={props.pane.clone()} {usage} {offers_why} clients={clients.unwrap_or_default()} />
         </ContextProvider<Spotlight>>
     }
 }
@@ -297,6 +316,7 @@ fn LivePicture(props: &LivePictureProps) -> Html {
     match props.picture {
         Picture::Votes => votes::render_votes_picture(&pane),
         Picture::Request => html! { <request::RequestPicture ..pane /> },
+        Picture::Why => html! { <why::WhyPicture ..pane /> },
         Picture::Storage => html! { <storage::StoragePicture ..pane /> },
         Picture::Pages => pages::render_pages_picture(&pane),
         _ => html! { <RedisPanel ..pane /> },

@@ -1,4 +1,4 @@
-//! The diagram of the last request's path through the members. If the step highlights the call, it
+//! The explanation of the last request. If the step highlights the call, it
 //! is also shown as Go code and as a gRPC message.
 
 use yew::prelude::*;
@@ -7,7 +7,7 @@ use crate::i18n::FeatureStrings as _;
 use lesson::{Picture, Target};
 use ui_base::drawing::spotlight::use_spotlight;
 use ui_host::{PanelProps, host::Session};
-use ui_terminal::requests::RequestWaterfall;
+use ui_terminal::explanations::RequestExplanation;
 
 #[component]
 pub(super) fn RequestPicture(pane: &PanelProps) -> Html {
@@ -29,7 +29,7 @@ pub(super) fn RequestPicture(pane: &PanelProps) -> Html {
                     <dd><code>{ format!("{} {}", forms.method, forms.message) }</code></dd>
                 </dl>
             }
-            <RequestWaterfall host={pane.host.clone()} of={call.key} words={strings} />
+            <RequestExplanation host={pane.host.clone()} of={call.key} words={strings} />
         </div>
     }
 }

@@ -330,7 +330,7 @@ const fn inspector_tab(picture: Picture) -> Option<InspectorTab> {
     Some(match picture {
         Picture::Store => InspectorTab::Revisions,
         Picture::Heap => InspectorTab::Leases,
-        Picture::Votes => InspectorTab::Decisions,
+        Picture::Votes | Picture::Why => InspectorTab::Decisions,
         Picture::Request => InspectorTab::Request,
         Picture::Storage | Picture::Pages => InspectorTab::Storage,
         Picture::Program => InspectorTab::Program,

@@ -10,6 +10,7 @@ use super::{
     output::{render_output, render_repeat_button},
 };
 use crate::{
+    explanations::why_button_id,
     i18n::TerminalStrings as _,
     terminal::{
         error_cause::use_error_catalog,
@@ -25,6 +26,7 @@ use session::{
     view::{Line, LineKind, Shell},
 };
 use ui_base::{
+    command::{ExplanationPath, UiCommand},
     components::{Button, Size},
     drawing::{formatting::format_minutes_seconds, icon::Glyph, prose::render_prose},
     i18n::Strings,
@@ -34,7 +36,6 @@ use ui_host::{
     follow::SharedSelection,
     host::{Host, Session, StableHost},
 };
-use units::Say as _;
 
 /// What all entries of a console use.
 pub(super) struct Shared {
@@ -68,11 +69,20 @@ pub(super) struct Props {
     /// The search term, and the row key of the current match if it is in this entry.
     pub find: (AttrValue, Option<String>),
     pub is_expanded: bool,
-    /// Whether the command's actions are shown without a pointer above it.
+    /// Whether the command's actions are shown.
     pub is_open: bool,
     /// Whether a screen reader may read the output aloud.
     pub is_announced: bool,
     pub is_tab_stop: bool,
+    /// The state of the entry's *Why?* button, if it has one.
+    pub why: Option<Why>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Why {
+    /// Whether no later entry has the button.
+    pub is_latest: bool,
+    pub is_open: bool,
 }
 
 /// Returns the key of a row. Row 0 is the command or the sentence, and the output follows.
@@ -82,15 +92,6 @@ pub(super) fn row_key(entry: u64, row: usize) -> String {
 
 pub(super) fn id_in_key(key: &str) -> Option<u64> {
     key.split_once('.')?.0.parse().ok()
-}
-
-/// Returns the sentence of a fault or an event.
-pub(super) fn sentence_of(content: &EntryContent, words: &Strings) -> Option<String> {
-    match content {
-        EntryContent::Fault(fault) => Some(words.language.localize(&**fault)),
-        EntryContent::Event(event, _) => Some(event.say(words.language.speech())),
-        _ => None,
-    }
 }
 
 #[component]
@@ -124,19 +125,21 @@ fn revision_label(revision: u64) -> String {
 
 /// Screen readers hear of the cluster's changes from one place, whichever screen is open. The Workbench
 /// also confirms each fault here.
-fn render_event(
-    Props {
+fn render_event(props: &Props) -> Html {
+    let Props {
         entry,
         words,
         find,
         shared,
         ..
-    }: &Props,
-) -> Html {
+    } = props;
     let is_live = shared.usage == Usage::Workbench
         && !entry.is_later
         && matches!(entry.content, EntryContent::Fault(_));
-    let sentence = sentence_of(&entry.content, words).unwrap_or_default();
+    let sentence = words
+        .language
+        .sentence_of(&entry.content)
+        .unwrap_or_default();
     let (tone, times, text) = match &entry.content {
         EntryContent::Event(event, times) => {
             let tone = match **event {
@@ -150,9 +153,9 @@ fn render_event(
         _ => (Some("fault"), 1, sentence.into()),
     };
     html! {
-        <div class="entry" data-entry="event" data-tone={tone} data-later={entry.is_later.then_some("true")} aria-live={(!is_live).then_some("off")}>
+        <div class="entry" data-entry="event" data-explained={is_explained(props)} data-tone={tone} data-later={entry.is_later.then_some("true")} aria-live={(!is_live).then_some("off")}>
             <p class="entry__event" data-found={find.1.is_some().then_some("here")}>
-                <span>{ text }if times > 1 { { " " }<b>{ (words.console().repeat)(1, times) }</b> }</span>
+                <span>{ text }if times > 1 { { " " }<b>{ (words.console().repeat)(1, times) }</b> }{ render_why_button(props, true) }</span>
                 <span class="entry__margin">
                     if let Some(revision) = entry.revision { <b>{ revision_label(revision) }</b>{ " · " } }
                     { format_minutes_seconds(entry.at.stamp.time) }
@@ -236,6 +239,12 @@ fn render_command(props: &Props, output: &CommandOutput, diff: Option<ReleaseDif
         };
         (Some(label), Html::default())
     };
+    let has_failed = output
+        .command
+        .did
+        .as_ref()
+        .is_some_and(|did| did.exit.is_some_and(|code| code != 0));
+    let why_button = render_why_button(props, props.is_tab_stop || has_failed);
     // A job's own entry keeps growing for as long as it runs.
     let is_live = props.is_announced
         && !entry.is_later
@@ -243,9 +252,9 @@ fn render_command(props: &Props, output: &CommandOutput, diff: Option<ReleaseDif
     html! {
         <>
             <div class="entry" data-entry={if output.is_start { "command" } else { "output" }} data-client={kind.map(color_name)}
-                data-later={entry.is_later.then_some("true")} data-open={props.is_open.then_some("true")} aria-live={(!is_live).then_some("off")}>
+                data-later={entry.is_later.then_some("true")} data-open={props.is_open.then_some("true")} data-explained={is_explained(props)} aria-live={(!is_live).then_some("off")}>
                 { label.unwrap_or_default() }
-                if !is_stop && output.renewals == 0 { { render_output(props, output, margin, other_output) } }
+                if !is_stop && output.renewals == 0 { { render_output(props, output, margin, other_output, why_button) } } else { { why_button } }
                 if has_actions { { render_actions(props, output) } }
             </div>
             // Inside the entry, a screen reader would read it out with the command.
@@ -254,6 +263,28 @@ fn render_command(props: &Props, output: &CommandOutput, diff: Option<ReleaseDif
             }
         </>
     }
+}
+
+fn is_explained(props: &Props) -> Option<&'static str> {
+    props.why.filter(|why| why.is_open).map(|_| "true")
+}
+
+/// Unless the button is `is_prominent` or the latest, it is gray until the user points at its entry.
+fn render_why_button(props: &Props, is_prominent: bool) -> Option<Html> {
+    let (why, id, StableHost(host)) = (props.why?, props.entry.id, &props.host);
+    let about = match &props.entry.content {
+        EntryContent::Output(output) => output.command.text.lines().next().map(str::to_owned),
+        other => props.words.language.sentence_of(other),
+    };
+    let onclick = host.on_click(UiCommand::Explain(
+        (!why.is_open).then(|| ExplanationPath::of_entry(id)),
+    ));
+    Some(html! {
+        <button type="button" class="entry__why" id={why_button_id(id)} data-quiet={(!is_prominent && !why.is_latest).then_some("true")}
+            aria-live="off" aria-expanded={why.is_open.to_string()} aria-description={about} tabindex={if why.is_latest { "0" } else { "-1" }} {onclick}>
+            { props.words.explanations().why }
+        </button>
+    })
 }
 
 fn render_actions(props: &Props, output: &CommandOutput) -> Html {

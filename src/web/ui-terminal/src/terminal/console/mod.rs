@@ -38,7 +38,11 @@ use scope::Scope;
 use session::{PaneData, model, view::ShellState};
 use transcript::{TranscriptView, find_matches};
 use ui_base::platform::{browser, focus};
-use ui_host::{PanelProps, host::Session, use_panel_updates};
+use ui_host::{
+    PanelProps,
+    host::{Session, use_host_value},
+    use_panel_updates,
+};
 use units::Micros;
 use view::{Change, View, use_is_newly_shown, use_view};
 
@@ -78,6 +82,9 @@ pub struct Props {
     pub usage: Usage,
     #[prop_or_default]
     pub clients: Vec<LessonClient>,
+    /// Whether a guided screen has a place for explanations, and they give nothing away.
+    #[prop_or_default]
+    pub offers_why: bool,
     /// The controls in the header.
     #[prop_or_default]
     pub tools: Html,
@@ -211,6 +218,8 @@ pub fn Console(props: &Props) -> Html {
     let shared = use_memo((host.session_id(), usage), |_| {
         share(usage, &memory, &scroll, &change)
     });
+    use_host_value(host, |host| host.ui().explanation().map(|path| path.entry));
+    let offers_why = (props.offers_why || !usage.is_guided()) && host.allows_explanations();
     let transcript = TranscriptView {
         pane,
         shared: &shared,
@@ -220,6 +229,7 @@ pub fn Console(props: &Props) -> Html {
         jobs: &scope.jobs,
         clients,
         shows_later: !scope.is_guided,
+        offers_why,
         find: (term, found),
         local_lines: scope.local_lines(),
         introduction: props

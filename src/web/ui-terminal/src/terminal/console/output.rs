@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     i18n::TerminalStrings as _,
-    terminal::{lines::KeyedLine, rows::EntryRows},
+    terminal::{lines::KeyedLine, row::is_table_line, rows::EntryRows},
 };
 use session::{
     model::{CommandOutput, OutputRow},
@@ -37,6 +37,13 @@ fn push_line(rows: &mut Vec<KeyedLine>, (key, line): (String, &Line), joins: boo
     }
 }
 
+fn add_to_margin(margins: &mut Vec<(usize, Html)>, row: usize, control: Html) {
+    match margins.last_mut().filter(|(last, _)| *last == row) {
+        Some((_, earlier)) => *earlier = html! { <>{ earlier.clone() }{ control }</> },
+        None => margins.push((row, control)),
+    }
+}
+
 /// Renders the count of `rows` lines that were printed several `times`. A click shows them all.
 pub(super) fn render_repeat_button(props: &Props, rows: usize, times: u64) -> Html {
     let (id, strings) = (props.entry.id, props.words.console());
@@ -49,12 +56,13 @@ pub(super) fn render_repeat_button(props: &Props, rows: usize, times: u64) -> Ht
     }
 }
 
-/// `margin` goes beside the command, and `last_row` below the output.
+/// `margin` goes beside the command, `last_row` below the output, and `why_button` beside the output's last line.
 pub(super) fn render_output(
     props: &Props,
     output: &CommandOutput,
     margin: Html,
     last_row: Option<Html>,
+    mut why_button: Option<Html>,
 ) -> Html {
     let (id, words, strings) = (props.entry.id, props.words, props.words.console());
     let toggle = props
@@ -79,11 +87,11 @@ pub(super) fn render_output(
                 push_line(&mut rows, (key, line), joins);
             }
             OutputRow::Repeat { rows: count, times } => {
-                let badge = render_repeat_button(props, *count, *times);
-                match margins.last_mut().filter(|(row, _)| *row == last) {
-                    Some((_, earlier)) => *earlier = html! { <>{ earlier.clone() }{ badge }</> },
-                    None => margins.push((last, badge)),
-                }
+                add_to_margin(
+                    &mut margins,
+                    last,
+                    render_repeat_button(props, *count, *times),
+                );
             }
             OutputRow::Gap(lines) => {
                 insertions.push((last, fold_button(&key, (strings.gap)(*lines))));
@@ -92,6 +100,10 @@ pub(super) fn render_output(
         }
     }
     let last = rows.len() - 1;
+    // The button would make a command wrap, and scroll out of view beside a table.
+    if let Some(button) = why_button.take_if(|_| last > 0 && !is_table_line(&rows[last].1)) {
+        add_to_margin(&mut margins, last, button);
+    }
     if props.is_expanded {
         insertions.push((last, fold_button("fold", strings.fold.to_owned())));
     }
@@ -132,6 +144,7 @@ pub(super) fn render_output(
         <>
             // Yew uses keys only if a whole list has them. Otherwise each new line would replace every row.
             <>{ for entry.render() }</>
+            { why_button }
             if is_newest { <span class="unseen" role="status" aria-live="off">{ entry.render_unannounced_count() }</span> }
         </>
     }

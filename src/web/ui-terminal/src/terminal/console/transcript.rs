@@ -7,10 +7,11 @@ use yew::prelude::*;
 use super::{
     Change, Usage, View,
     clients::Clients,
-    entry::{Entry, Shared, row_key, sentence_of},
+    entry::{Entry, Shared, Why, row_key},
     footer::render_playhead,
 };
 use crate::{i18n::TerminalStrings as _, terminal::row::Row};
+use explanation::is_explainable;
 use session::{
     model::{
         CommandOutput, Console, ConsoleEntry, ConsoleQuery, EntryContent, Job, JobKind, OutputRow,
@@ -43,6 +44,8 @@ pub(super) struct TranscriptView<'a> {
     pub clients: &'a Clients<'a>,
     /// Whether the entries after the playhead are shown.
     pub shows_later: bool,
+    /// Whether entries have a *Why?* button.
+    pub offers_why: bool,
     pub local_lines: Vec<LocalLine>,
     pub introduction: Option<&'a (Micros, Html)>,
     /// Whether the entries were already there, so that screen readers should not announce them.
@@ -60,6 +63,17 @@ fn is_command(entry: &ConsoleEntry) -> bool {
     output_of(entry).is_some_and(|output| output.is_start)
 }
 
+/// A command that printed nothing here has its button where its output is. A job's own entry explains its start.
+fn has_why_button(entry: &ConsoleEntry) -> bool {
+    let is_continued = |output: &CommandOutput| {
+        output.is_start
+            && output.rows.is_empty()
+            && output.command.did.is_none()
+            && output.client.is_none()
+    };
+    is_explainable(entry) && !output_of(entry).is_some_and(is_continued)
+}
+
 /// Returns the key of each row in the whole console that contains the lowercase `term`.
 pub(super) fn find_matches(host: &Host, words: &Strings, term: &str) -> Vec<String> {
     let mut query = ConsoleQuery::latest(usize::MAX);
@@ -74,7 +88,7 @@ pub(super) fn find_matches(host: &Host, words: &Strings, term: &str) -> Vec<Stri
             .map(|output| output.command.text.clone());
         keys.extend(
             command
-                .or_else(|| sentence_of(&entry.content, words))
+                .or_else(|| words.language.sentence_of(&entry.content))
                 .filter(|text| is_match(text))
                 .map(|_| row_key(entry.id, 0)),
         );
@@ -99,7 +113,11 @@ fn move_focus_with_arrows(event: KeyboardEvent) {
         "ArrowDown" => false,
         _ => return,
     };
-    if browser::focus_adjacent(&event, "button.entry__margin, button.tag[data-line]", back) {
+    if browser::focus_adjacent(
+        &event,
+        "button.entry__margin, .entry__why, button.tag[data-line]",
+        back,
+    ) {
         event.prevent_default();
     }
 }
@@ -133,6 +151,8 @@ impl TranscriptView<'_> {
             .iter()
             .rfind(|entry| is_command(entry) && !entry.is_later)
             .or_else(|| entries.iter().find(|entry| is_command(entry)));
+        let latest_why = entries.iter().rfind(|entry| has_why_button(entry));
+        let explained = self.pane.host.ui().explanation().map(|path| path.entry);
         let (mut rows, mut job_entries) = (Vec::new(), 0);
         let render_introduction = |(_, html): &(Micros, Html)| html! { <div key="introduction" class="entry" data-entry="introduction">{ html.clone() }</div> };
         let is_workbench = self.shared.usage == Usage::Workbench;
@@ -161,8 +181,13 @@ impl TranscriptView<'_> {
                 job_entries + usize::from(!is_renewal)
             };
             let is_announced = !is_renewal && job_entries <= ANNOUNCED_JOB_ENTRIES;
+            let why = (self.offers_why && has_why_button(entry)).then(|| Why {
+                is_latest: latest_why.is_some_and(|latest| latest.id == entry.id),
+                is_open: explained == Some(entry.id),
+            });
             rows.push(self.render_entry(
                 entry,
+                why,
                 is_announced,
                 tab_stop.is_some_and(|stop| stop.id == entry.id),
             ));
@@ -186,7 +211,13 @@ impl TranscriptView<'_> {
         }
     }
 
-    fn render_entry(&self, entry: &ConsoleEntry, is_announced: bool, is_tab_stop: bool) -> Html {
+    fn render_entry(
+        &self,
+        entry: &ConsoleEntry,
+        why: Option<Why>,
+        is_announced: bool,
+        is_tab_stop: bool,
+    ) -> Html {
         let output = output_of(entry);
         let job = output.and_then(|output| self.jobs.iter().find(|(job, _)| job.run == output.run));
         let summary = output.and_then(|output| output.command.did.as_deref());
@@ -207,7 +238,7 @@ impl TranscriptView<'_> {
                 client={output.and_then(|output| self.clients.label(&output.shell))}
                 follow={(self.shared.usage == Usage::Workbench).then(|| self.pane.follow.clone())}
                 job={job.map(|(job, name)| (job.kind.clone(), name.clone()))} running_shell={shell.cloned()} find={(self.find.0.clone(), found)}
-                is_expanded={self.view.expanded.contains(&entry.id)} is_open={self.view.open_entry == Some(entry.id)} {is_announced} {is_tab_stop} />
+                is_expanded={self.view.expanded.contains(&entry.id)} is_open={self.view.open_entry == Some(entry.id)} {is_announced} {is_tab_stop} {why} />
         }
     }
 

@@ -16,6 +16,7 @@ use ui_host::{
     host::{RestoreStatus, use_host_value},
 };
 use ui_store::store::{Store, heap::LeaseHeap, inspector::Inspector};
+use ui_terminal::explanations::ExplanationPanel;
 
 /// Its host must be one that never changes, because each panel subscribes by itself.
 #[component]
@@ -47,6 +48,7 @@ pub(super) fn Playground(pane: &PanelProps) -> Html {
             <ClusterPicture pane={pane.clone()} staging={None::<LessonOptions>} is_playground=true />
             { render_details_or_heap(pane.clone()) }
             <PlaygroundTimeBar pane={pane.clone()} />
+            <ExplanationPanel ..pane.clone() />
         </main>
     }
 }
