@@ -59,7 +59,8 @@ test("console: the keyboard replays and undoes from a command, and the past asks
   await user.page.locator("#shell-panel").focus();
   await press("Tab");
   await expect(margin(3)).toBeFocused();
-  await press("ArrowUp", "Enter");
+  // The first stop is the earlier command's *Why?* button.
+  await press("ArrowUp", "ArrowUp", "Enter");
   await expect(margin(2)).toHaveAttribute("aria-expanded", "true");
   await press("Tab", "Tab");
   await expect(user.button("Undo this and later")).toBeFocused();
@@ -73,8 +74,6 @@ test("console: the keyboard replays and undoes from a command, and the past asks
   // A replay lasts until the present, which is now far away.
   await user.advance(120_000);
   await user.type("etcdctl put a 4");
-  // An entry under the pointer shows its actions too.
-  await user.page.mouse.move(0, 0);
   await margin(2).press("Enter");
   await press("Tab");
   await expect(user.button("Replay from here")).toBeFocused();

@@ -20,7 +20,10 @@ test("explanations: the keyboard opens one, reads a definition and returns", asy
   await whyButton(user, "put a 1").press("Enter");
   await expect(answer(user)).toContainText("2 of 3 voting members");
   await expect(user.byTestId("store")).toBeHidden();
+  const { time } = await user.state();
   expect(await violations(page)).toEqual([]);
+  await user.keepDrawing(300);
+  expect((await user.state()).time).toBe(time);
 
   await page.keyboard.press("Tab");
   await expect(page.locator("#explanation")).toBeVisible();
@@ -42,16 +45,16 @@ test("explanations: Back leaves a cause, and a reload and a link reopen it", asy
   await user.byTestId("explanation").getByRole("button", { name: "See the election" }).click();
   await expect(answer(user)).toContainText("won term 3");
   await page.goBack();
-  await expect(answer(user)).toContainText("The lease expired");
+  await expect(answer(user)).toContainText("The lease outlived");
   await page.reload();
-  await expect(answer(user)).toContainText("The lease expired");
+  await expect(answer(user)).toContainText("The lease outlived");
 
   await user.button("Share").click();
   const field = page.locator("#share input[readonly]").first();
   await expect(field).toHaveValue(/why=\d+#v1/);
   const link = new URL(await field.inputValue());
   const recipient = await Learner.open(browser, appUrl, { query: `&${link.search.slice(1)}${link.hash}` });
-  await expect(answer(recipient)).toContainText("The lease expired");
+  await expect(answer(recipient)).toContainText("The lease outlived");
   await recipient.leave();
 
   await page.keyboard.press("Escape");
@@ -64,7 +67,7 @@ test("explanations: a phone shows seven members on the whole screen", async ({ b
   const user = await open(browser, appUrl, { query: "&members=7", lang: "zh", colorScheme: "dark", ...PHONE });
   await user.enter("put a 1", "OK");
   await whyButton(user, "put a 1").tap();
-  await expect(answer(user)).toContainText("7 个投票成员中有 4 个");
+  await expect(answer(user)).toContainText("7 个投票成员中已有 4 个");
   await expect(user.prompt()).toBeHidden();
   for (const name of ["infra1", "infra7"])
     await expect(user.page.locator(".sequence__names").getByText(name)).toBeInViewport({ ratio: 1 });

@@ -118,7 +118,8 @@ pub(crate) fn explain(session: &Session, candidate: &str, time: Micros) -> Expla
     let loss = win
         .is_none()
         .then(|| explained.answer_loss(&recording, time));
-    // Of each other round, only the latest matters, and only if it reached a voter or led to this one.
+    // A win shows each round that began a term. Otherwise, only a candidate's latest round matters, and only
+    // if it reached a voter or led to this one.
     let matters = |(index, round): &(usize, &Round<'_>)| {
         let is_latest = rounds[index + 1..]
             .iter()
@@ -128,17 +129,19 @@ pub(crate) fn explain(session: &Session, candidate: &str, time: Micros) -> Expla
                 .delivery(sent.packet.id)
                 .is_some_and(|at| at < end)
         });
-        is_latest
-            && match round.candidate == explained.candidate {
-                true => round.is_pre_vote && !explained.is_pre_vote,
-                false => {
-                    has_reached_voter
-                        && matches!(
-                            loss,
-                            None | Some(Answer::TermWasTaken(..) | Answer::Withdrew(_))
-                        )
+        let raises_term = loss.is_none() && !round.is_pre_vote;
+        raises_term
+            || is_latest
+                && match round.candidate == explained.candidate {
+                    true => round.is_pre_vote && !explained.is_pre_vote,
+                    false => {
+                        has_reached_voter
+                            && matches!(
+                                loss,
+                                None | Some(Answer::TermWasTaken(..) | Answer::Withdrew(_))
+                            )
+                    }
                 }
-            }
     };
     let shown: Vec<&Round<'_>> = rounds
         .iter()

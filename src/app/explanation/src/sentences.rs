@@ -53,8 +53,8 @@ sentences! {
         "The request was committed, but failed when it was applied: `{error}`.",
         "请求已经提交，但在应用时失败：`{error}`。";
     CommittedUnheard(has_failed: bool)
-        "The request was committed, {has_failed|but its client has had no reply|although its client got an error}.",
-        "请求已经提交，{has_failed|但客户端没有收到回复|尽管客户端收到的是错误}。";
+        "The request was committed {has_failed|without a reply to its client so far|although its client got an error}, because it still reached a majority.",
+        "{has_failed|客户端还没有收到回复|客户端收到的是错误}，但请求最终复制到了多数派，已经提交。";
     Undecided(holders: String)
         "The request is undecided: it is in the log of {holders}, but no leader has committed it.",
         "请求结果待定：它在 {holders} 的日志里，但还没有 Leader 提交它。";
@@ -67,8 +67,8 @@ sentences! {
     OnItsWay "The request is undecided: it is in no log yet, but can still reach one.", "请求结果待定：它还没有进入任何日志，但仍有可能。";
     WaitsForLeader(member: String) "The request is waiting, because {member} knows no leader.", "请求在等待，因为 {member} 不知道谁是 Leader。";
     NeverProposed(member: String)
-        "The request had no effect, because {member} knew no leader for as long as the client waited.",
-        "请求没有生效，因为客户端等待期间，{member} 一直不知道谁是 Leader。";
+        "The request had no effect, because {member} had no leader for as long as the client waited.",
+        "请求没有生效，因为客户端等待期间，{member} 一直联系不到 Leader。";
     InNoLog "The request had no effect, because it reached no member’s log.", "请求没有生效，因为它没有进入任何成员的日志。";
     Replaced(index: u64, term: u64)
         "The request had no effect: it was never committed, and the leader of term {term} has another entry {index}.",
@@ -110,8 +110,8 @@ sentences! {
         "The read was serializable: {member} answered from its own copy without a check, and its revision {revision} happened to be the newest on any member.",
         "这是串行化读：{member} 不做确认，直接用自己的副本作答；它的 revision {revision} 恰好是所有成员中最新的。";
     ReadStale(member: String, revision: u64, newest: u64)
-        "This serializable read was stale: {member} answered from its own copy at revision {revision}, while another member had {newest}.",
-        "这次串行化读是过时的：{member} 不做确认，直接用自己的副本作答；它只到 revision {revision}，另一个成员已到 {newest}。";
+        "This serializable read was stale: {member} answered from its own copy at revision {revision}, while another member was at revision {newest}.",
+        "这次串行化读是过时的：{member} 不做确认，直接用自己的副本作答；它只到 revision {revision}，另一个成员已到 revision {newest}。";
     AskedLeader(member: String, leader: String) "{member} passed the request to the leader {leader}, and relayed its answer.", "{member} 把请求交给 Leader {leader}，再转达它的回答。";
     AnsweredAlone(member: String) "{member} handled the request itself, without a log entry.", "{member} 自己处理了这个请求，没有写日志。";
     Answered(member: String) "{member} answered the request.", "{member} 回答了这个请求。";
@@ -277,7 +277,7 @@ sentences! {
 
     LastContact(who: String, member: String)
         "This message from {who} was the last that {member} got from a leader.",
-        "{who} 的这条消息，是 {member} 收到的最后一条 Leader 消息。";
+        "{member} 最后一次收到 Leader {who} 的消息。";
     DelayedContact(who: String, leader: String)
         "An old message from {leader}, which the cut had stalled, reached {who} only now, and restarted its election timer.",
         "{leader} 的一条旧消息滞留在断开的链路上，这时才到达 {who}，重置了它的选举计时器。";

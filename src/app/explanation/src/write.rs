@@ -237,7 +237,14 @@ fn add_commit(story: &mut Story<'_>, copies: &Copies) -> Option<Commit> {
             && found.1 == leader
     });
     if let Some(((moment, _), ..)) = elected {
-        story.member((moment, usize::MAX), leader, Step::AppendedOwnEntry);
+        let mut copies = recording.sent(&|packet, message| {
+            packet.from == leader && matches!(message.body, Body::Append { .. })
+        });
+        copies.retain(|sent| sent.at.0 == moment);
+        let arrows = story.arrows(&copies);
+        story
+            .member((moment, usize::MAX), leader, Step::AppendedOwnEntry)
+            .arrows(arrows);
     }
     story.member(at, leader, move |who| match is_older {
         true if has_own => Step::CommittedWithOwn(who, index, own_term.0),

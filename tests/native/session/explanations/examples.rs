@@ -140,7 +140,7 @@ fn timed_out_write_is_committed_with_the_next_leaders_own_entry() {
     assert_lines_in_order(
         &why(&session, "deadline exceeded"),
         &[
-            "committed, although its client got an error",
+            "committed although its client got an error",
             "[1>2 Lost] [1>3 Lost]",
             "gave up after 5 s",
             "infra1 became the leader of term 3",

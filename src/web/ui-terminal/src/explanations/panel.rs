@@ -86,13 +86,9 @@ fn use_focus(path: &ExplanationPath) {
     });
     use_effect_with((), move |()| {
         move || {
-            let button = why_button_id(*entry.borrow());
-            wasm_bindgen_futures::spawn_local(async move {
-                browser::sleep_ms(0).await;
-                if browser::nothing_has_focus() && !focus::last_input_was_touch() {
-                    browser::focus_by_id(&button);
-                }
-            });
+            if browser::element_exists(".why:focus-within") && !focus::last_input_was_touch() {
+                browser::reveal_when_rendered(format!("#{}", why_button_id(*entry.borrow())));
+            }
         }
     });
 }
