@@ -203,6 +203,33 @@ impl ClusterRenderer<'_> {
         Some((label, Rect::centered(clear.point_at(0.5), size)))
     }
 
+    /// Returns a place for a label that no member covers. A larger cluster's other labels leave only one choice.
+    fn place_beside_cut_mark(&self, mark: Point, label: &str) -> Option<Point> {
+        let (layout, gap) = (self.layout, self.layout.font_size * 0.75 + 9.0);
+        let half_width = sans_width(label, 12.0) / 2.0;
+        let is_clear = |at: &Point| {
+            layout.members.iter().all(|member| {
+                let (across, down) = (
+                    (member.x - at.x).abs() - half_width,
+                    (member.y - at.y).abs() - 8.0,
+                );
+                across.max(down) > layout.ring_radius()
+            })
+        };
+        let offsets = [
+            (0.0, gap),
+            (0.0, -gap),
+            (-gap - half_width, 0.0),
+            (gap + half_width, 0.0),
+        ];
+        let choices = offsets.into_iter().take(if layout.members.len() > 3 {
+            1
+        } else {
+            offsets.len()
+        });
+        choices.map(|(x, y)| mark.translated(x, y)).find(is_clear)
+    }
+
     fn has_move_for(&self, members: &[usize]) -> bool {
         self.moves()
             .is_some_and(|moves| moves.iter().any(|offered| offered.members() == members))
@@ -233,10 +260,12 @@ impl ClusterRenderer<'_> {
             .iter()
             .find(|link| link.0 == (a.min(b), a.max(b)))
         {
-            let below = middle.translated(0.0, self.layout.font_size * 0.75 + 9.0);
             let text = (self.words.stalled)(*count);
             label += &format!(", {text}");
-            parts.push(svg::text("wall-note middle", below, 12.0, text));
+            parts.extend(
+                self.place_beside_cut_mark(middle, &text)
+                    .map(|at| svg::text("wall-note middle", at, 12.0, text)),
+            );
         }
         self.render_menu_button(
             classes!("learn-link"),
