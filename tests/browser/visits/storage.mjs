@@ -82,7 +82,7 @@ const way = (lang, options = {}) => async (browser, base) => {
   }, [line, shell]);
   await start(`lease keep-alive ${granted.stdout.split(" ")[1]} ${follower}`, "keeper");
   await shown.getByText(words.renewed).waitFor();
-  await start(`watch job/ --prefix ${follower}`, "watcher");
+  await start("watch job/ --prefix --endpoints=127.0.0.1:22379", "watcher");
   await shown.getByText(words.awaits).waitFor();
   await fits(visitor.page);
   await visitor.leave();

@@ -8,9 +8,9 @@ use super::{
     Change, Usage,
     chips::color_name,
     output::{render_output, render_repeat_button},
+    why_button::{Why, WhyButton},
 };
 use crate::{
-    explanations::why_button_id,
     i18n::TerminalStrings as _,
     terminal::{
         error_cause::use_error_catalog,
@@ -26,7 +26,6 @@ use session::{
     view::{Line, LineKind, Shell},
 };
 use ui_base::{
-    command::{ExplanationPath, UiCommand},
     components::{Button, Size},
     drawing::{formatting::format_minutes_seconds, icon::Glyph, prose::render_prose},
     i18n::Strings,
@@ -76,13 +75,6 @@ pub(super) struct Props {
     pub is_tab_stop: bool,
     /// The state of the entry's *Why?* button, if it has one.
     pub why: Option<Why>,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct Why {
-    /// Whether no later entry has the button.
-    pub is_latest: bool,
-    pub is_open: bool,
 }
 
 /// Returns the key of a row. Row 0 is the command or the sentence, and the output follows.
@@ -271,20 +263,15 @@ fn is_explained(props: &Props) -> Option<&'static str> {
 
 /// Unless the button is `is_prominent` or the latest, it is gray until the user points at its entry.
 fn render_why_button(props: &Props, is_prominent: bool) -> Option<Html> {
-    let (why, id, StableHost(host)) = (props.why?, props.entry.id, &props.host);
+    let (why, entry) = (props.why?, props.entry.id);
     let about = match &props.entry.content {
         EntryContent::Output(output) => output.command.text.lines().next().map(str::to_owned),
         other => props.words.language.sentence_of(other),
     };
-    let onclick = host.on_click(UiCommand::Explain(
-        (!why.is_open).then(|| ExplanationPath::of_entry(id)),
-    ));
-    Some(html! {
-        <button type="button" class="entry__why" id={why_button_id(id)} data-quiet={(!is_prominent && !why.is_latest).then_some("true")}
-            aria-live="off" aria-expanded={why.is_open.to_string()} aria-description={about} tabindex={if why.is_latest { "0" } else { "-1" }} {onclick}>
-            { props.words.explanations().why }
-        </button>
-    })
+    let is_quiet = !is_prominent && !why.is_latest;
+    Some(
+        html! { <WhyButton host={props.host.clone()} words={props.words} {entry} {why} {is_quiet} {about} /> },
+    )
 }
 
 fn render_actions(props: &Props, output: &CommandOutput) -> Html {

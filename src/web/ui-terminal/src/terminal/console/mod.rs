@@ -17,6 +17,7 @@ mod shells;
 mod tests;
 mod transcript;
 mod view;
+mod why_button;
 
 pub use clients::LessonClient;
 

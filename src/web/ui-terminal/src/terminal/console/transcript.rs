@@ -7,8 +7,9 @@ use yew::prelude::*;
 use super::{
     Change, Usage, View,
     clients::Clients,
-    entry::{Entry, Shared, Why, row_key},
+    entry::{Entry, Shared, row_key},
     footer::render_playhead,
+    why_button::Why,
 };
 use crate::{i18n::TerminalStrings as _, terminal::row::Row};
 use explanation::is_explainable;
