@@ -144,7 +144,7 @@ pub(super) fn render_output(
         <>
             // Yew uses keys only if a whole list has them. Otherwise each new line would replace every row.
             <>{ for entry.render() }</>
-            { why_button }
+            { why_button.unwrap_or_default() }
             if is_newest { <span class="unseen" role="status" aria-live="off">{ entry.render_unannounced_count() }</span> }
         </>
     }
