@@ -379,6 +379,12 @@ pub(crate) fn add_delayed_contact(story: &mut Story<'_>, member: usize, end: At)
         return false;
     };
     let step = Step::DelayedContact(recording.name(member), recording.name(sent.packet.from));
+    let is_link_change = |moment: &Moment| {
+        moment.before.get(member).map(|state| state.cut_links)
+            != moment.after.get(member).map(|state| state.cut_links)
+    };
+    let healed = recording.moments[..at.0].iter().rposition(is_link_change);
+    story.start = story.start.into_iter().chain(healed).min();
     if !story.has_step(at, &step) {
         story
             .other(at, Some(Lane::Member(member)), step)
