@@ -42,7 +42,11 @@ async function whatIf(browser, base) {
   assert.deepEqual(await lecturer.press("PageDown"), start);
 
   await teacher.page.locator("#command").pressSequentially("etcdctl le");
-  await teacher.page.locator(".composer__choices").getByRole("option", { name: /^lease/ }).first().waitFor();
+  await teacher.page
+    .locator(".composer__choices")
+    .getByRole("option", { name: /^lease/ })
+    .first()
+    .waitFor();
   const [list, prompt] = [
     await teacher.page.locator(".composer__choices:has([role=option])").boundingBox(),
     await teacher.page.locator("#command").boundingBox(),
