@@ -91,7 +91,7 @@ const API_PUT = ["probe etcdctl put hello world", "wait 3000", "exec etcdctl get
  * passes only on a fast device, and any four devices in a row include one.
  */
 const LATE_PUT = ["wait 70000", `$ ${SIMPLE[0]}`];
-const WHY = ["wait 1000", "click .entry__why[tabindex='0']", "look", "click .why .panel__head > :last-child"];
+const WHY = ["wait 1000", "click .entry__why[tabindex='0']", "click .why .panel__head > :last-child"];
 const [PLAYGROUND, WORKBENCH] = ["?mode=playground", "?mode=workbench"];
 
 /** The common module also has everything that the starters have. @type {Record<string, Scenario[]>} */
@@ -138,6 +138,9 @@ export const SCENARIOS = {
         "click [data-act=kill-leader]",
         "wait 8000",
         ...WHY,
+        // Looking around presses Escape, which closes the explanation.
+        "click .entry__why[tabindex='0']",
+        "look",
       ],
     },
     // The playground's first minute, so that it waits for code at most once.
