@@ -315,6 +315,12 @@ impl Server {
         self.raft.set_rules(rules);
     }
 
+    /// Replaces the generator of election timeouts.
+    #[doc(hidden)]
+    pub fn reseed(&mut self, seed: u64) {
+        self.raft.reseed(seed);
+    }
+
     /// Handles one input at time `now` and appends the resulting effects to `out`.
     pub fn step(&mut self, now: Micros, input: Input, out: &mut Vec<Output>) {
         self.now = now;

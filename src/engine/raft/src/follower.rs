@@ -7,7 +7,7 @@ use super::{
     Body, Decision, Entry, Ignored, Message, Proposal, ProposalRefusal, Raft, ReadOnly, Rejection,
     Role, Snapshot, SnapshotRefusal, TransferRefusal, state::saturating_u32,
 };
-use units::{Index, NodeId, Term};
+use units::{Index, NodeId, Rng, Term};
 
 impl Raft {
     pub(super) fn become_follower(&mut self, term: Term, leader: NodeId) {
@@ -23,6 +23,19 @@ impl Raft {
         let drawn = self.rng.below(u64::from(ticks));
         self.election_timeout =
             ticks + u32::try_from(drawn).expect("the value is less than a u32 bound");
+    }
+
+    /// Replaces the random generator, and draws the running election timeout again, among the values that
+    /// have not passed yet.
+    #[doc(hidden)]
+    pub fn reseed(&mut self, seed: u64) {
+        self.rng = Rng::new(seed);
+        let end = 2 * self.config.election_ticks;
+        let earliest = (self.election_elapsed + 1).max(self.config.election_ticks);
+        if earliest < end {
+            let drawn = self.rng.below(u64::from(end - earliest));
+            self.election_timeout = earliest + saturating_u32(drawn as usize);
+        }
     }
 
     /// Advances the election timer of a non-leader by one tick, and starts an election when the

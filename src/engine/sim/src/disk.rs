@@ -333,6 +333,11 @@ impl Disk {
         self.entry(index).map(|entry| entry.term)
     }
 
+    /// Whether the entry with this index and term would survive a power failure.
+    pub fn has_synced(&self, index: Index, term: Term) -> bool {
+        self.synced_index() >= index && self.term(index) == Some(term)
+    }
+
     /// Returns the synced Raft hard state (term, vote and commit index).
     pub fn hard_state(&self) -> HardState {
         self.hard_state

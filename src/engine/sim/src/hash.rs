@@ -68,6 +68,9 @@ impl World {
         if self.cuts_stall {
             self.stalled.hash_into(hash.flag(true));
         }
+        if let Some(plan) = &self.planned_crash {
+            plan.hash_into(&mut hash);
+        }
         self.hash_shutdowns_into(&mut hash);
         self.hash_elections_into(&mut hash);
         if let Some(redis) = &self.redis {

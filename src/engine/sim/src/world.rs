@@ -17,6 +17,7 @@ use super::{
     network::Network,
     node::{ClusterBootstrap, Node, Power},
     output::OutgoingMessages,
+    planned_crash::PlannedCrash,
     protocol_event::ProtocolEventLog,
     redis_processes::RedisProcesses,
     shutdown::Shutdown,
@@ -78,6 +79,7 @@ pub struct World {
     pub(super) shutdowns: Vec<Shutdown>,
     pub(super) elections: Vec<AwaitedElection>,
     pub(super) crash_points: CrashPoints,
+    pub(super) planned_crash: Option<PlannedCrash>,
     pub(super) protocol_events: ProtocolEventLog,
     /// The number of mutable accesses to nodes so far. Each access stores the new count in the
     /// node, so that observers can tell that the node may have changed.
@@ -134,6 +136,7 @@ impl World {
             shutdowns: Vec::new(),
             elections: Vec::new(),
             crash_points: CrashPoints::default(),
+            planned_crash: None,
             protocol_events: ProtocolEventLog::default(),
             change_count: 0,
             outputs: Vec::new(),
@@ -477,6 +480,7 @@ impl World {
     fn execute_outputs(&mut self, process: Process, mut outputs: Vec<etcd::Output>) -> Happened {
         let member = process.member;
         let mut happened = Happened::Nothing;
+        self.check_crash_before_outputs(member, &mut outputs);
         for output in outputs.drain(..) {
             if self.nodes[member].exiting.is_some() {
                 break;
@@ -487,6 +491,7 @@ impl World {
             self.execute_output(process, output);
         }
         self.outputs = outputs;
+        self.check_crash_before_sending(member);
         self.flush_outbox(member);
         self.end_process_if_exiting(member);
         happened
