@@ -18,12 +18,12 @@ use units::Micros;
 
 use crate::{
     Arrow, Explanation, Fate, Lane, Span, Step,
+    builder::Builder,
     read::{ReadRound, add_confirmation, add_round},
     recording::{At, Connection, Recording, SETTLING_TIME, client_fact},
     result::Call,
     rpc_name,
     sentences::quote,
-    story::Story,
     write::{add_watches, add_write},
 };
 
@@ -183,10 +183,10 @@ pub(crate) fn explain(
         }
         progress.ends_at.is_none_or(|end| now <= end)
     });
-    let mut story = Story::new(&recording);
+    let mut builder = Builder::new(&recording);
     let mut facts = recording.client_facts(connection);
     facts.retain(|(at, ..)| progress.end.as_ref().is_none_or(|(end, _)| at.0 <= *end));
-    add_client_rows(&mut story, connection, &facts);
+    add_client_rows(&mut builder, connection, &facts);
     let arrivals: Vec<(At, usize)> = facts
         .iter()
         .filter(|fact| *fact.2 == ClientFact::Received)
@@ -194,28 +194,28 @@ pub(crate) fn explain(
         .collect();
     let mut asked_leader = None;
     for (at, member) in &arrivals {
-        add_decisions_on_arrival(&mut story, *at, *member);
-        asked_leader = add_question_to_leader(&mut story, *at, *member);
+        add_decisions_on_arrival(&mut builder, *at, *member);
+        asked_leader = add_question_to_leader(&mut builder, *at, *member);
     }
     let mut commit = None;
     for (member, request) in &progress.requests {
-        let (committed, revision) = add_write(&mut story, *request, *member);
+        let (committed, revision) = add_write(&mut builder, *request, *member);
         revision
             .into_iter()
-            .for_each(|revision| add_watches(&mut story, revision));
+            .for_each(|revision| add_watches(&mut builder, revision));
         commit = committed.or(commit);
     }
     let rounds = progress
         .read_rounds
         .iter()
-        .map(|round| add_round(&mut story, *round));
+        .map(|round| add_round(&mut builder, *round));
     let read = match rounds.collect::<Vec<_>>().pop() {
         Some(read) => read,
         None => arrivals
             .last()
-            .and_then(|(at, _)| add_confirmation(&mut story, at.0, None)),
+            .and_then(|(at, _)| add_confirmation(&mut builder, at.0, None)),
     };
-    story.add_leader_changes();
+    builder.add_leader_changes();
     let sent = facts
         .iter()
         .find(|fact| matches!(fact.2, ClientFact::Sent(_)));
@@ -239,7 +239,7 @@ pub(crate) fn explain(
     let (answer, advice) = call.answer();
     Explanation {
         took,
-        ..story.finish(answer, advice)
+        ..builder.finish(answer, advice)
     }
 }
 
@@ -303,11 +303,11 @@ pub(crate) fn reply_arrow(
 }
 
 fn add_client_rows(
-    story: &mut Story<'_>,
+    builder: &mut Builder<'_>,
     connection: Connection,
     facts: &[(At, Option<usize>, &ClientFact)],
 ) {
-    let (recording, client) = (story.recording, Lane::Client(connection.0.0));
+    let (recording, client) = (builder.recording, Lane::Client(connection.0.0));
     for (index, (at, member, what)) in facts.iter().copied().enumerate() {
         let name = member
             .map(|member| recording.name(member))
@@ -315,7 +315,7 @@ fn add_client_rows(
         match (what, member) {
             (ClientFact::Sent(_), Some(member)) => {
                 let arrow = request_arrow(recording, (at, member), connection);
-                story
+                builder
                     .other(at, Some(client), Step::Asked(name))
                     .arrows([arrow]);
             }
@@ -325,20 +325,20 @@ fn add_client_rows(
                     None => Step::Replied(name),
                 };
                 let arrow = reply_arrow(recording, (at, member), connection, reply);
-                story
+                builder
                     .other(at, Some(Lane::Member(member)), step)
                     .arrows([arrow]);
             }
-            (ClientFact::Unreachable, _) => _ = story.other(at, Some(client), Step::Unreachable),
+            (ClientFact::Unreachable, _) => _ = builder.other(at, Some(client), Step::Unreachable),
             (ClientFact::Broke, _) => {
-                story.other((at.0, usize::MAX), None, Step::ConnectionBroke(name));
+                builder.other((at.0, usize::MAX), None, Step::ConnectionBroke(name));
             }
             (ClientFact::Returned(result), _)
                 if **result == Err(Error::DeadlineExceeded)
                     && facts[..index].last().is_none_or(|fact| fact.0.0 != at.0) =>
             {
                 let waited = recording.time(at).since(recording.time(facts[0].0));
-                story.other(at, Some(client), Step::GaveUp(Span(waited)));
+                builder.other(at, Some(client), Step::GaveUp(Span(waited)));
             }
             _ => {}
         }
@@ -358,27 +358,27 @@ pub(crate) fn error_text(reply: &Reply) -> Option<String> {
     }
 }
 
-fn add_decisions_on_arrival(story: &mut Story<'_>, arrival: At, member: usize) {
-    for (at, fact) in story.recording.facts_in(arrival.0) {
+fn add_decisions_on_arrival(builder: &mut Builder<'_>, arrival: At, member: usize) {
+    for (at, fact) in builder.recording.facts_in(arrival.0) {
         match fact {
             Fact::Decided {
                 decision: sim::Decision::Server(etcd::Decision::WaitsForLeader { .. }),
                 ..
             } => {
-                story.member(at, member, Step::WaitedForLeader);
+                builder.member(at, member, Step::WaitedForLeader);
             }
             Fact::Decided {
                 decision: sim::Decision::Server(decision),
                 ..
             } => {
                 let decision = *decision;
-                story.member(at, member, move |who| Step::Decided(who, decision));
+                builder.member(at, member, move |who| Step::Decided(who, decision));
             }
             Fact::Decided {
                 decision: sim::Decision::Raft(Decision::ProposalDropped { .. }),
                 ..
             } => {
-                story.member(at, member, Step::DroppedProposal);
+                builder.member(at, member, Step::DroppedProposal);
             }
             _ => {}
         }
@@ -386,8 +386,8 @@ fn add_decisions_on_arrival(story: &mut Story<'_>, arrival: At, member: usize) {
 }
 
 /// Adds the HTTP request with which a follower passes a lease request to the leader. Returns the leader.
-fn add_question_to_leader(story: &mut Story<'_>, arrival: At, member: usize) -> Option<usize> {
-    let recording = story.recording;
+fn add_question_to_leader(builder: &mut Builder<'_>, arrival: At, member: usize) -> Option<usize> {
+    let recording = builder.recording;
     let mut http = recording.facts().filter_map(|(at, fact)| match fact {
         Fact::Sent(packet) if let Payload::Lease(message) = &packet.payload => {
             Some((at, packet, message.as_ref()))
@@ -399,7 +399,7 @@ fn add_question_to_leader(story: &mut Story<'_>, arrival: At, member: usize) -> 
         _ => None,
     })?;
     let leader = recording.name(question.to);
-    story
+    builder
         .member(at, member, move |who| Step::Forwarded(who, leader.clone()))
         .arrows([recording.arrow(question, "HTTP")]);
     let is_answer = |message: &PeerMessage| matches!(message, PeerMessage::Tell { number, .. } if *number == asked);
@@ -407,7 +407,7 @@ fn add_question_to_leader(story: &mut Story<'_>, arrival: At, member: usize) -> 
         (packet.from, packet.to) == (question.to, member) && is_answer(message)
     }) {
         let to = recording.name(member);
-        story
+        builder
             .member(at, answer.from, move |who| {
                 Step::AnsweredMember(who, to.clone())
             })

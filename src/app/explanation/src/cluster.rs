@@ -7,38 +7,36 @@ use units::Micros;
 
 use crate::{
     Answer, Explanation, Step,
+    builder::{Builder, out_of_reach},
     recording::{Recording, SETTLING_TIME},
-    story::{Story, out_of_reach},
 };
-
-/// How long a member that has just started may take to apply the membership changes in its log.
-const STARTUP_TIME: Micros = Micros::from_ms(500);
 
 /// Explains why the cluster lost or regained its quorum.
 pub(crate) fn explain_quorum(session: &Session, at: Position) -> Explanation {
-    let (mut last, mut is_disputed, time) = (0, false, at.stamp.time);
-    let recording = Recording::of_stretches(
-        session,
-        vec![(time, time + STARTUP_TIME)],
-        &mut |step, moment| {
-            let mut voters = step
-                .world()
+    let (mut last, mut is_disputed, mut recording) = (0, false, Recording::default());
+    recording.record(session, at.stamp.time, &mut |step, moment| {
+        let rafts = || {
+            step.world()
                 .nodes()
-                .filter_map(|node| Some(node.server()?.raft().configuration().voters()));
-            let first = voters.next();
-            is_disputed = voters.any(|other| Some(other) != first);
-            if step.position() <= at {
-                last = moment;
-            }
-        },
-    );
-    let mut story = Story::new(&recording);
+                .filter(|node| node.power() == Power::Up)
+                .filter_map(|node| Some(node.server()?.raft()))
+        };
+        let mut voters = rafts().map(|raft| raft.configuration().voters());
+        let first = voters.next();
+        is_disputed = voters.any(|other| Some(other) != first);
+        if step.position() <= at {
+            last = moment;
+        }
+        // A member that has just started knows the membership only once it has applied its log.
+        step.position() < at || rafts().any(|raft| raft.log().applied() < raft.log().committed())
+    });
+    let mut builder = Builder::new(&recording);
     let Some(moment) = recording.moments.get(last) else {
-        return story.finish(Answer::Unknown, None);
+        return builder.finish(Answer::Unknown, None);
     };
-    story.add_faults_in(last);
+    builder.add_faults_in(last);
     if is_disputed {
-        return story.finish(Answer::MembershipDisputed, None);
+        return builder.finish(Answer::MembershipDisputed, None);
     }
     let states = &moment.after;
     let voters = states.iter().filter(|state| state.is_voter).count();
@@ -47,7 +45,7 @@ pub(crate) fn explain_quorum(session: &Session, at: Position) -> Explanation {
     let group = running
         .map(|member| voters - out_of_reach(states, member).len())
         .max();
-    story.finish(
+    builder.finish(
         Answer::Reach(group.unwrap_or(0), voters, voters / 2 + 1),
         None,
     )
@@ -56,7 +54,7 @@ pub(crate) fn explain_quorum(session: &Session, at: Position) -> Explanation {
 pub(crate) fn explain_old_entry(session: &Session, name: &str, time: Micros) -> Explanation {
     let stretch = (time.since(SETTLING_TIME), time + SETTLING_TIME);
     let recording = Recording::of_stretches(session, vec![stretch], &mut |_, _| {});
-    let (mut story, mut answer) = (Story::new(&recording), Answer::Unknown);
+    let (mut builder, mut answer) = (Builder::new(&recording), Answer::Unknown);
     for (at, leader, _, decision) in recording
         .decisions()
         .into_iter()
@@ -64,17 +62,17 @@ pub(crate) fn explain_old_entry(session: &Session, name: &str, time: Micros) -> 
     {
         match decision {
             Decision::CommitWaitsForOwnTerm { index, term, .. } if recording.time(at) <= time => {
-                story.member(at, leader, move |who| {
+                builder.member(at, leader, move |who| {
                     Step::DidNotCommit(who, index.0, term.0)
                 });
                 answer = Answer::OldEntryWaits(name.to_owned(), term.0);
             }
             Decision::Committed { to, .. } if answer != Answer::Unknown => {
-                story.member(at, leader, move |who| Step::CommittedUpTo(who, to.0));
+                builder.member(at, leader, move |who| Step::CommittedUpTo(who, to.0));
                 break;
             }
             _ => {}
         }
     }
-    story.finish(answer, None)
+    builder.finish(answer, None)
 }

@@ -6,9 +6,9 @@ use units::Micros;
 
 use crate::{
     Answer, Explanation, Step,
+    builder::Builder,
     recording::{At, Recording},
     round::{Round, add_delayed_contact, find_rounds, last_contact},
-    story::Story,
 };
 
 /// How many election timeouts before the event the replay starts. A timer runs for at most two.
@@ -21,8 +21,8 @@ const VOTING_TIME: Micros = Micros::from_ms(200);
 const ROUNDS_MAX: usize = 4;
 
 /// Adds the last contact of a round's candidate with a leader. Returns whether there was one.
-fn add_last_contact(story: &mut Story<'_>, round: &Round<'_>) -> bool {
-    let decisions = story.recording.decisions();
+fn add_last_contact(builder: &mut Builder<'_>, round: &Round<'_>) -> bool {
+    let decisions = builder.recording.decisions();
     // An earlier round that is not shown has restarted the timer too.
     let has_asked_since = |contact: At| {
         decisions.iter().any(|found| {
@@ -32,26 +32,26 @@ fn add_last_contact(story: &mut Story<'_>, round: &Round<'_>) -> bool {
                 && matches!(found.3, Decision::Campaigns { .. })
         })
     };
-    let Some((_, sent)) = last_contact(story.recording, round.candidate, round.at)
+    let Some((_, sent)) = last_contact(builder.recording, round.candidate, round.at)
         .filter(|(at, _)| !has_asked_since(*at))
     else {
         return false;
     };
-    if !add_delayed_contact(story, round.candidate, round.at) {
-        let to = story.recording.name(round.candidate);
-        story.message(sent, move |who| Step::LastContact(who, to.clone()));
+    if !add_delayed_contact(builder, round.candidate, round.at) {
+        let to = builder.recording.name(round.candidate);
+        builder.message(sent, move |who| Step::LastContact(who, to.clone()));
     }
     true
 }
 
 /// Adds why each other candidate of the `earlier` rounds lost, and returns why `won` was won.
 fn add_rivals(
-    story: &mut Story<'_>,
+    builder: &mut Builder<'_>,
     earlier: &[Round<'_>],
     won: &Round<'_>,
     (at, votes, voters): (At, u32, u32),
 ) -> Answer {
-    let (recording, term) = (story.recording, won.term.0);
+    let (recording, term) = (builder.recording, won.term.0);
     let (winner, first) = (
         recording.name(won.candidate),
         earlier
@@ -73,7 +73,7 @@ fn add_rivals(
                 answer = Answer::WonOverStaleLog(winner.clone(), term, rival);
             }
             Answer::Unknown => {}
-            reason => _ = story.other((at.0, usize::MAX), None, Step::RivalLost(reason)),
+            reason => _ = builder.other((at.0, usize::MAX), None, Step::RivalLost(reason)),
         }
     }
     // A full list may lack earlier rounds.
@@ -89,7 +89,7 @@ pub(crate) fn explain(session: &Session, candidate: &str, time: Micros) -> Expla
     let from = time.since(Micros(LOOKBACK_TIMEOUTS * flags.election.0));
     let recording =
         Recording::of_stretches(session, vec![(from, time + VOTING_TIME)], &mut |_, _| {});
-    let mut story = Story::new(&recording);
+    let mut builder = Builder::new(&recording);
     let mut rounds = find_rounds(&recording);
     // A round that starts as the console reports the previous one's failure has no votes yet.
     let is_explained = |round: &Round<'_>| {
@@ -100,7 +100,7 @@ pub(crate) fn explain(session: &Session, candidate: &str, time: Micros) -> Expla
         recording.name(round.candidate) == candidate && has_started
     };
     let Some(last) = rounds.iter().rposition(is_explained) else {
-        return story.finish(Answer::Unknown, None);
+        return builder.finish(Answer::Unknown, None);
     };
     let win = rounds[last].win(&recording);
     let (start, end) = (rounds[last].at, win.map_or((usize::MAX, 0), |win| win.0));
@@ -150,18 +150,18 @@ pub(crate) fn explain(session: &Session, candidate: &str, time: Micros) -> Expla
         .map(|(_, round)| round)
         .collect();
     for round in shown.iter().chain([&&explained]) {
-        round.add_rows(&mut story, end);
+        round.add_rows(&mut builder, end);
     }
     let first = shown.first().filter(|first| first.at < start);
-    if !first.is_some_and(|first| add_last_contact(&mut story, first)) {
-        add_last_contact(&mut story, &explained);
+    if !first.is_some_and(|first| add_last_contact(&mut builder, first)) {
+        add_last_contact(&mut builder, &explained);
     }
     let Some((at, votes, voters)) = win else {
-        story.add_leader_changes();
-        return story.finish(loss.unwrap_or(Answer::Unknown), None);
+        builder.add_leader_changes();
+        return builder.finish(loss.unwrap_or(Answer::Unknown), None);
     };
     let term = explained.term.0;
-    story.member(at, explained.candidate, move |who| {
+    builder.member(at, explained.candidate, move |who| {
         Step::Elected(who, term, votes, voters)
     });
     let last_index = explained
@@ -171,14 +171,14 @@ pub(crate) fn explain(session: &Session, candidate: &str, time: Micros) -> Expla
             Body::Vote { last_index, .. } => Some(last_index),
             _ => None,
         });
-    let answer = add_rivals(&mut story, &rounds, &explained, (at, votes, voters));
+    let answer = add_rivals(&mut builder, &rounds, &explained, (at, votes, voters));
     // Wiped disks can break the argument too, so it is checked against the commit index.
     if !recording.lacks_rules && last_index >= Some(recording.moments[at.0].committed) {
-        story.other(
+        builder.other(
             (at.0, usize::MAX),
             None,
             Step::HasEveryCommittedEntry(candidate.to_owned()),
         );
     }
-    story.finish(answer, None)
+    builder.finish(answer, None)
 }

@@ -12,9 +12,9 @@ use units::{Index, LeaseId, Micros};
 
 use crate::{
     Answer, Explanation, Lane, Span, Step, Subject,
+    builder::Builder,
     call::request_arrow,
     recording::{Recording, SETTLING_TIME},
-    story::Story,
     write::{add_watches, add_write},
 };
 
@@ -131,7 +131,7 @@ pub(crate) fn explain(
         })
     };
     let Some((.., lease)) = find_revoke(&first) else {
-        return Story::new(&first).finish(Answer::Unknown, None);
+        return Builder::new(&first).finish(Answer::Unknown, None);
     };
     let (mut changes, mut known) = (Vec::new(), None::<Vec<Countdown>>);
     let unanswered = read_before(session, proposed, &|step| step.unanswered_renewal(lease));
@@ -154,15 +154,15 @@ pub(crate) fn explain(
         }
         known = Some(now);
     });
-    let mut story = Story::new(&recording);
+    let mut builder = Builder::new(&recording);
     let Some((at, leader, request, _)) = find_revoke(&recording) else {
-        return story.finish(Answer::Unknown, None);
+        return builder.finish(Answer::Unknown, None);
     };
     changes.retain(|(moment, _)| *moment < at.0);
-    let (renewal, restarts) = add_countdowns(&mut story, session, lease, &changes);
+    let (renewal, restarts) = add_countdowns(&mut builder, session, lease, &changes);
     unanswered
         .into_iter()
-        .for_each(|renewal| add_unanswered_renewal(&mut story, renewal));
+        .for_each(|renewal| add_unanswered_renewal(&mut builder, renewal));
     let last = changes
         .iter()
         .rfind(|(_, countdown)| countdown.leader == leader);
@@ -178,13 +178,13 @@ pub(crate) fn explain(
         } if *own == lease => Some(*overdue),
         _ => None,
     });
-    story.member(at, leader, move |who| {
+    builder.member(at, leader, move |who| {
         Step::FoundExpired(who, Span(overdue.unwrap_or_default()))
     });
-    let (_, revision) = add_write(&mut story, request, leader);
+    let (_, revision) = add_write(&mut builder, request, leader);
     revision
         .into_iter()
-        .for_each(|revision| add_watches(&mut story, revision));
+        .for_each(|revision| add_watches(&mut builder, revision));
     let answer = match last {
         Some((_, countdown)) if restarts > 0 => {
             let lived = renewal.map(|(time, _)| Span(recording.time(at).since(time)));
@@ -197,18 +197,18 @@ pub(crate) fn explain(
         Some((_, countdown)) => Answer::Expired(Span(countdown.ttl)),
         None => Answer::Unknown,
     };
-    story.finish(answer, None)
+    builder.finish(answer, None)
 }
 
 /// Adds the grant, the last renewal and each later restart. Returns when the last renewal or
 /// else the grant (`true`) was, if the replay went back that far, and the number of restarts.
 fn add_countdowns(
-    story: &mut Story<'_>,
+    builder: &mut Builder<'_>,
     session: &Session,
     lease: LeaseId,
     changes: &[(usize, Countdown)],
 ) -> (Option<(Micros, bool)>, usize) {
-    let recording = story.recording;
+    let recording = builder.recording;
     let grace_in = |moment: usize| {
         recording.facts_in(moment).find_map(|(_, fact)| match fact {
             Fact::Decided {
@@ -236,10 +236,10 @@ fn add_countdowns(
         let left = Span(countdown.deadline.since(recording.time(at)));
         match grace_in(*moment) {
             None if is_grant(*moment) => {
-                story.member(at, countdown.leader, move |who| Step::Granted(who, ttl));
+                builder.member(at, countdown.leader, move |who| Step::Granted(who, ttl));
             }
             None if Some(position) == renewal => {
-                story.member(at, countdown.leader, move |who| Step::LastRenewal(who, ttl));
+                builder.member(at, countdown.leader, move |who| Step::LastRenewal(who, ttl));
             }
             Some(grace) if Some(position) > renewal => {
                 let elected = session
@@ -249,7 +249,7 @@ fn add_countdowns(
                     candidate: recording.name(countdown.leader),
                     at: elected.unwrap_or(recording.time(at)),
                 };
-                story
+                builder
                     .member(at, countdown.leader, move |who| {
                         Step::RestartedCountdown(who, ttl, Span(grace), left)
                     })
@@ -268,8 +268,8 @@ fn add_countdowns(
     )
 }
 
-fn add_unanswered_renewal(story: &mut Story<'_>, request: EntryRequest) {
-    let (recording, RequestKey::Call(run, stream)) = (story.recording, request.key) else {
+fn add_unanswered_renewal(builder: &mut Builder<'_>, request: EntryRequest) {
+    let (recording, RequestKey::Call(run, stream)) = (builder.recording, request.key) else {
         return;
     };
     let connection = (Owner(run), stream);
@@ -278,7 +278,7 @@ fn add_unanswered_renewal(story: &mut Story<'_>, request: EntryRequest) {
         recording.time(fact.0) == request.since && matches!(fact.2, ClientFact::Sent(_))
     }) {
         let step = Step::RenewalUnanswered(recording.name(member));
-        let row = story
+        let row = builder
             .other(at, Some(Lane::Client(run)), step)
             .arrows([request_arrow(recording, (at, member), connection)]);
         row.caused_by(Subject::Request {

@@ -8,6 +8,7 @@
 //!    time is not enough.
 //! 3. Nothing after the playhead is used, and the session does not change.
 
+mod builder;
 mod call;
 mod cluster;
 mod election;
@@ -20,13 +21,13 @@ mod result;
 mod round;
 mod sentences;
 mod step_down;
-mod story;
 mod subject;
 mod watch;
 mod write;
 
+pub use lock::{joins_lock_queue, key_first_in_line};
 pub use model::{Arrow, Explanation, Fate, Lane, MemberState, Row, WAIT_MIN};
-pub use sentences::{Advice, Answer, Span, Step};
+pub use sentences::{Advice, Answer, Span, Step, quote};
 pub use subject::{Subject, is_explainable, latest_outcome, main_subject, rpc_name, subjects};
 
 use session::{Session, view::RequestKey};

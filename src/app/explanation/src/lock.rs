@@ -22,11 +22,12 @@ fn queued_key(request: &TxnRequest) -> Option<(&[u8], &RangeRequest)> {
     is_oldest_first.then_some((&put.key, range))
 }
 
+pub fn joins_lock_queue(request: &TxnRequest) -> bool {
+    queued_key(request).is_some()
+}
+
 /// Returns the key that a transaction has put, if it found that key to be the first in its queue.
-pub(crate) fn key_first_in_line<'a>(
-    request: &'a TxnRequest,
-    response: &TxnResponse,
-) -> Option<&'a [u8]> {
+pub fn key_first_in_line<'a>(request: &'a TxnRequest, response: &TxnResponse) -> Option<&'a [u8]> {
     let (key, _) = queued_key(request).filter(|_| response.succeeded)?;
     let response_op::Response::Range(found) = response.responses.get(1)?.response.as_ref()? else {
         return None;

@@ -4,8 +4,8 @@ use raft::{Body, Decision, ReadContext};
 
 use crate::{
     Answer, Step,
+    builder::Builder,
     recording::{Sent, raft_decision},
-    story::Story,
 };
 
 /// One request for a read index, which several reads can share.
@@ -19,8 +19,8 @@ pub(crate) struct ReadRound {
 }
 
 /// Adds the rows of a round. Returns the answer for a read that this round has allowed.
-pub(crate) fn add_round(story: &mut Story<'_>, round: ReadRound) -> Option<Answer> {
-    let recording = story.recording;
+pub(crate) fn add_round(builder: &mut Builder<'_>, round: ReadRound) -> Option<Answer> {
+    let recording = builder.recording;
     let is_own = |context: &ReadContext| *context == round.context;
     let asked = recording.sent(&|packet, message| {
         packet.from == round.member
@@ -33,7 +33,7 @@ pub(crate) fn add_round(story: &mut Story<'_>, round: ReadRound) -> Option<Answe
     let (start, end) = match asked.first() {
         Some(sent) => {
             let leader = recording.name(sent.packet.to);
-            story.message(*sent, move |who| {
+            builder.message(*sent, move |who| {
                 Step::AskedForReadIndex(who, leader.clone())
             });
             (
@@ -54,8 +54,8 @@ pub(crate) fn add_round(story: &mut Story<'_>, round: ReadRound) -> Option<Answe
     });
     heartbeats.retain(|sent| sent.at.0 == start);
     if let Some(first) = heartbeats.first() {
-        let arrows = story.arrows(&heartbeats);
-        story
+        let arrows = builder.arrows(&heartbeats);
+        builder
             .member(first.at, first.packet.from, Step::CheckedLeadership)
             .arrows(arrows);
     }
@@ -66,14 +66,14 @@ pub(crate) fn add_round(story: &mut Story<'_>, round: ReadRound) -> Option<Answe
         )
     }) {
         let member = asked.first().map_or(round.member, |sent| sent.packet.to);
-        story.member((start, usize::MAX), member, Step::DroppedRead);
+        builder.member((start, usize::MAX), member, Step::DroppedRead);
     }
-    let answer = add_confirmation(story, end?, heartbeats.first())?;
+    let answer = add_confirmation(builder, end?, heartbeats.first())?;
     if let Some(sent) = told.first()
         && let Body::ReadIndexAnswer { index, .. } = sent.message.body
     {
         let to = recording.name(round.member);
-        story.message(*sent, move |who| {
+        builder.message(*sent, move |who| {
             Step::ToldReadIndex(who, to.clone(), index.0)
         });
     }
@@ -82,11 +82,11 @@ pub(crate) fn add_round(story: &mut Story<'_>, round: ReadRound) -> Option<Answe
 
 /// Adds the decision in `moment` that allows reads, and the responses that led to it.
 pub(crate) fn add_confirmation(
-    story: &mut Story<'_>,
+    builder: &mut Builder<'_>,
     moment: usize,
     heartbeat: Option<&Sent<'_>>,
 ) -> Option<Answer> {
-    let recording = story.recording;
+    let recording = builder.recording;
     recording.facts_in(moment).find_map(|(at, fact)| match raft_decision(fact)? {
         (leader, cause, Decision::ReadConfirmed { acks, voters, .. }) => {
             let asked = heartbeat.and_then(|sent| match sent.message.body {
@@ -100,13 +100,13 @@ pub(crate) fn add_confirmation(
                     && recording.delivery(packet.id).is_some_and(|delivered| delivered < at)
             });
             for sent in responses {
-                story.message(sent, Step::StillFollowed);
+                builder.message(sent, Step::StillFollowed);
             }
-            story.member(at, leader, move |who| Step::ConfirmedLeadership(who, acks, voters));
+            builder.member(at, leader, move |who| Step::ConfirmedLeadership(who, acks, voters));
             Some(Answer::ReadConfirmed(recording.name(leader), acks, voters))
         }
         (leader, _, Decision::ReadUnconfirmed { .. }) => {
-            story.member(at, leader, Step::SkippedCheck);
+            builder.member(at, leader, Step::SkippedCheck);
             Some(Answer::ReadUnconfirmed(recording.name(leader)))
         }
         _ => None,

@@ -11,11 +11,11 @@ use sim::facts::{ClientFact, ClientMessage, Reply};
 
 use crate::{
     Advice, Answer, MemberState,
+    builder::out_of_reach,
     call::{Progress, error_text},
     lock::{is_queued_behind, key_first_in_line},
     recording::{At, Connection, Moment, Recording},
     sentences::quote,
-    story::out_of_reach,
     write::Commit,
 };
 

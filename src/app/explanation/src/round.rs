@@ -6,8 +6,8 @@ use units::{Index, Micros, NodeId, Term};
 
 use crate::{
     Answer, Fate, Lane, Step,
+    builder::Builder,
     recording::{At, Moment, Recording, Sent, raft_decision},
-    story::Story,
 };
 
 /// One request for votes or pre-votes to all other voters.
@@ -161,16 +161,16 @@ impl Round<'_> {
         )
     }
 
-    pub(crate) fn add_rows(&self, story: &mut Story<'_>, end: At) {
-        let recording = story.recording;
+    pub(crate) fn add_rows(&self, builder: &mut Builder<'_>, end: At) {
+        let recording = builder.recording;
         let has_timed_out = self.follows_timeout(recording);
-        let mut arrows = story.arrows(&self.requests);
+        let mut arrows = builder.arrows(&self.requests);
         for (arrow, request) in arrows.iter_mut().zip(&self.requests) {
             let Some(ballot) = self.ballot(recording, request) else {
                 continue;
             };
             if matches!(ballot.refusal, Some(VoteRefusal::LeaderAlive { .. })) {
-                add_delayed_contact(story, ballot.voter, ballot.at);
+                add_delayed_contact(builder, ballot.voter, ballot.at);
             }
             // The voter's row says what it did. The arrow has to say why that came so late.
             if ballot.refusal.is_some() && !recording.was_stalled(request.packet.id) {
@@ -184,9 +184,9 @@ impl Round<'_> {
             let is_late = ballot.at > end;
             let (step, arrows) = (
                 self.describe(recording, &ballot),
-                story.arrows(response.as_slice()),
+                builder.arrows(response.as_slice()),
             );
-            story
+            builder
                 .member(ballot.at, ballot.voter, step)
                 .arrows(arrows)
                 .detail_if(is_late);
@@ -200,7 +200,7 @@ impl Round<'_> {
             (false, true) => Step::Polled(who),
             (false, false) => Step::Campaigned(who, term, is_transfer),
         };
-        story
+        builder
             .other(self.at, Some(Lane::Member(self.candidate)), step)
             .arrows(arrows);
     }
@@ -371,8 +371,8 @@ pub(crate) fn last_contact(
 }
 
 /// Adds a member's last contact with a leader if that message had been stalled. Returns whether it was.
-pub(crate) fn add_delayed_contact(story: &mut Story<'_>, member: usize, end: At) -> bool {
-    let recording = story.recording;
+pub(crate) fn add_delayed_contact(builder: &mut Builder<'_>, member: usize, end: At) -> bool {
+    let recording = builder.recording;
     let Some((at, sent)) = last_contact(recording, member, end)
         .filter(|(_, sent)| recording.was_stalled(sent.packet.id))
     else {
@@ -384,9 +384,9 @@ pub(crate) fn add_delayed_contact(story: &mut Story<'_>, member: usize, end: At)
             != moment.after.get(member).map(|state| state.cut_links)
     };
     let healed = recording.moments[..at.0].iter().rposition(is_link_change);
-    story.start = story.start.into_iter().chain(healed).min();
-    if !story.has_step(at, &step) {
-        story
+    builder.start = builder.start.into_iter().chain(healed).min();
+    if !builder.has_step(at, &step) {
+        builder
             .other(at, Some(Lane::Member(member)), step)
             .arrows([recording.arrow(sent.packet, sent.message.name())]);
     }

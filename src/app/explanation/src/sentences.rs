@@ -11,7 +11,7 @@ const QUOTED_CHARS_MAX: usize = 120;
 pub struct Span(pub Micros);
 
 /// Returns text from a user or from etcd in a form that fits between backticks, on one line.
-pub(crate) fn quote(bytes: &[u8]) -> String {
+pub fn quote(bytes: &[u8]) -> String {
     let text = String::from_utf8_lossy(bytes);
     let mut quoted = String::new();
     for character in text.chars().take(QUOTED_CHARS_MAX) {

@@ -7,8 +7,8 @@ use units::Micros;
 
 use crate::{
     Answer, Explanation, Span, Step,
+    builder::Builder,
     recording::{At, Moment, Recording, SETTLING_TIME, Sent, messages},
-    story::Story,
 };
 
 /// How many election timeouts before the event the replay starts. A leader checks its quorum once in each.
@@ -20,7 +20,7 @@ pub(crate) fn explain(session: &Session, name: &str, time: Micros) -> Explanatio
     ));
     let recording =
         Recording::of_stretches(session, vec![(from, time + SETTLING_TIME)], &mut |_, _| {});
-    let mut story = Story::new(&recording);
+    let mut builder = Builder::new(&recording);
     let decisions = recording.decisions();
     let found = decisions.iter().rfind(|(at, member, _, decision)| {
         matches!(
@@ -32,15 +32,15 @@ pub(crate) fn explain(session: &Session, name: &str, time: Micros) -> Explanatio
     });
     let answer = match found.copied() {
         Some((at, leader, _, Decision::QuorumLost { active, voters })) => {
-            let silent = add_silence(&mut story, at, leader);
-            story.member(at, leader, move |who| Step::LostQuorum(who, active, voters));
+            let silent = add_silence(&mut builder, at, leader);
+            builder.member(at, leader, move |who| Step::LostQuorum(who, active, voters));
             Answer::LostQuorum(name.to_owned(), recording.names(&silent))
         }
         Some((at, leader, cause, Decision::HigherTerm { from, new, .. })) => {
             if let Some((at, packet)) = cause.and_then(|id| recording.packet(id))
                 && let Some(message) = messages(packet).find(|message| message.term == new)
             {
-                story.message(
+                builder.message(
                     Sent {
                         at,
                         packet,
@@ -50,7 +50,7 @@ pub(crate) fn explain(session: &Session, name: &str, time: Micros) -> Explanatio
                 );
             }
             let sender = recording.name_of_id(from);
-            story.member(at, leader, move |who| {
+            builder.member(at, leader, move |who| {
                 Step::FollowedNewerTerm(who, sender.clone(), new.0)
             });
             let is_repair = |moment: &Moment| {
@@ -59,22 +59,22 @@ pub(crate) fn explain(session: &Session, name: &str, time: Micros) -> Explanatio
                     (old.power, old.cut_links) != (new.power, new.cut_links)
                 })
             };
-            story.start = recording.moments[..at.0].iter().rposition(is_repair);
+            builder.start = recording.moments[..at.0].iter().rposition(is_repair);
             Answer::Deposed(name.to_owned(), recording.name_of_id(from), new.0)
         }
         _ => Answer::Unknown,
     };
     if let Some((at, leader, ..)) = found {
-        add_other_leader(&mut story, *at, *leader);
+        add_other_leader(&mut builder, *at, *leader);
     }
-    story.add_leader_changes();
-    story.finish(answer, None)
+    builder.add_leader_changes();
+    builder.finish(answer, None)
 }
 
 /// Adds the last responses that the leader read, and its first heartbeats after them. Returns the voters
 /// that had not responded since its previous check.
-fn add_silence(story: &mut Story<'_>, end: At, leader: usize) -> Vec<usize> {
-    let recording = story.recording;
+fn add_silence(builder: &mut Builder<'_>, end: At, leader: usize) -> Vec<usize> {
+    let recording = builder.recording;
     let previous_check = recording
         .decisions()
         .into_iter()
@@ -99,7 +99,7 @@ fn add_silence(story: &mut Story<'_>, end: At, leader: usize) -> Vec<usize> {
         let last = responses.iter().rfind(|sent| sent.packet.from == member);
         if last.and_then(|sent| recording.delivery(sent.packet.id)) <= Some(start) {
             if let Some(sent) = last {
-                story.message(*sent, Step::LastResponse);
+                builder.message(*sent, Step::LastResponse);
             }
             silent.push(member);
         }
@@ -110,16 +110,16 @@ fn add_silence(story: &mut Story<'_>, end: At, leader: usize) -> Vec<usize> {
     heartbeats.retain(|sent| (start..end).contains(&sent.at));
     if let Some(first) = heartbeats.first().copied() {
         heartbeats.retain(|sent| sent.at.0 == first.at.0);
-        let arrows = story.arrows(&heartbeats);
-        story
+        let arrows = builder.arrows(&heartbeats);
+        builder
             .member(first.at, leader, Step::KeptSendingHeartbeats)
             .arrows(arrows);
     }
     silent
 }
 
-fn add_other_leader(story: &mut Story<'_>, end: At, old: usize) {
-    let recording = story.recording;
+fn add_other_leader(builder: &mut Builder<'_>, end: At, old: usize) {
+    let recording = builder.recording;
     let states = &recording.moments[end.0].before;
     let is_newer_leader = |member: &usize| {
         let state = &states[*member];
@@ -148,12 +148,12 @@ fn add_other_leader(story: &mut Story<'_>, end: At, old: usize) {
         ),
         None => ((end.0.saturating_sub(1), usize::MAX), None),
     };
-    story.other(
+    builder.other(
         at,
         None,
         Step::TwoLeaders(names.0.clone(), terms.0, names.1, terms.1, overlap),
     );
     if !recording.lacks_rules {
-        story.other(at, None, Step::OldLeaderWasHarmless(names.0, terms.1));
+        builder.other(at, None, Step::OldLeaderWasHarmless(names.0, terms.1));
     }
 }

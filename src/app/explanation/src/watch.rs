@@ -7,11 +7,11 @@ use units::Micros;
 
 use crate::{
     Answer, Explanation, Lane, Step,
+    builder::Builder,
     call::reply_arrow,
     lock::is_queued_behind,
     recording::{Connection, Recording},
     sentences::quote,
-    story::Story,
     write::{add_write, watch_responses},
 };
 
@@ -30,11 +30,11 @@ pub(crate) fn explain(
         (heard.since(STRETCH), heard + STRETCH),
     ];
     let recording = Recording::of_stretches(session, stretches, &mut |_, _| {});
-    let mut story = Story::new(&recording);
+    let mut builder = Builder::new(&recording);
     let responses = watch_responses(&recording, revision);
     let Some(&(at, member, _, reply)) = responses.iter().find(|response| response.2 == connection)
     else {
-        return story.finish(Answer::Unknown, None);
+        return builder.finish(Answer::Unknown, None);
     };
     let applied = recording.facts().find_map(|(applied_at, fact)| match fact {
         Fact::Applied {
@@ -46,24 +46,24 @@ pub(crate) fn explain(
         _ => None,
     });
     if let Some((_, request)) = applied {
-        add_write(&mut story, request, member);
+        add_write(&mut builder, request, member);
     }
     let name = recording.name(member);
     let arrow = reply_arrow(&recording, (at, member), connection, reply);
-    story
+    builder
         .other(
             at,
             Some(Lane::Member(member)),
             Step::ToldWatch(name.clone(), revision),
         )
         .arrows([arrow]);
-    story.add_leader_changes();
+    builder.add_leader_changes();
     let is_live = applied.is_some_and(|(applied_at, _)| applied_at.0 == at.0);
     let answer = match deleted_key(reply).filter(|key| is_queued_behind(session, connection, key)) {
         Some(key) => Answer::WaitEnded(quote(key), revision),
         None => Answer::WatchEvent(name, revision, is_live),
     };
-    story.finish(answer, None)
+    builder.finish(answer, None)
 }
 
 fn deleted_key(reply: &Reply) -> Option<&[u8]> {

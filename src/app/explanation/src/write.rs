@@ -10,9 +10,9 @@ use units::{Index, Term};
 
 use crate::{
     Lane, Step,
+    builder::Builder,
     call::reply_arrow,
     recording::{At, Recording, Sent, messages},
-    story::Story,
 };
 
 /// The number of other clients' watches that a write shows.
@@ -91,34 +91,34 @@ fn appended(message: &raft::Message, request: u64) -> Option<&Entry> {
 /// Adds the rows of a request up to its commit, and those in which the member `server` applies it.
 /// Returns the commit and the revision, as far as they were recorded.
 pub(crate) fn add_write(
-    story: &mut Story<'_>,
+    builder: &mut Builder<'_>,
     request: u64,
     server: usize,
 ) -> (Option<Commit>, Option<u64>) {
-    add_forwarding(story, request);
-    let Some(copies) = Copies::find(story.recording, request) else {
+    add_forwarding(builder, request);
+    let Some(copies) = Copies::find(builder.recording, request) else {
         return (None, None);
     };
-    let commit = add_commit(story, &copies);
+    let commit = add_commit(builder, &copies);
     let committed_at = commit.map_or((usize::MAX, 0), |commit| commit.at);
-    add_appends(story, request, &copies, committed_at);
-    add_confirmations(story, &copies, committed_at);
+    add_appends(builder, request, &copies, committed_at);
+    add_confirmations(builder, &copies, committed_at);
     if commit.is_none() {
-        add_other_commit(story, &copies);
+        add_other_commit(builder, &copies);
     }
-    add_drops(story, request);
-    let revision = commit.and_then(|commit| add_apply(story, request, &copies, (commit, server)));
+    add_drops(builder, request);
+    let revision = commit.and_then(|commit| add_apply(builder, request, &copies, (commit, server)));
     (commit, revision)
 }
 
-fn add_forwarding(story: &mut Story<'_>, request: u64) {
-    let recording = story.recording;
+fn add_forwarding(builder: &mut Builder<'_>, request: u64) {
+    let recording = builder.recording;
     let forwarded = recording.sent(&|_, message| {
         matches!(&message.body, Body::Propose(all) if all.iter().any(|one| request_id_of(one.kind, &one.data) == request))
     });
     for sent in forwarded {
         let leader = recording.name(sent.packet.to);
-        story.message(sent, move |who| Step::Forwarded(who, leader.clone()));
+        builder.message(sent, move |who| Step::Forwarded(who, leader.clone()));
         let decisions = recording
             .delivery(sent.packet.id)
             .into_iter()
@@ -127,14 +127,14 @@ fn add_forwarding(story: &mut Story<'_>, request: u64) {
             if let Some((member, _, Decision::ProposalDropped { .. })) =
                 crate::recording::raft_decision(fact)
             {
-                story.member(at, member, Step::DroppedProposal);
+                builder.member(at, member, Step::DroppedProposal);
             }
         }
     }
 }
 
-fn add_appends(story: &mut Story<'_>, request: u64, copies: &Copies, committed_at: At) {
-    let recording = story.recording;
+fn add_appends(builder: &mut Builder<'_>, request: u64, copies: &Copies, committed_at: At) {
+    let recording = builder.recording;
     let (first, leader, _) = copies.changes[0];
     let all = recording.sent(&|_, message| {
         appended(message, request).is_some_and(|entry| entry.index == copies.index)
@@ -142,8 +142,8 @@ fn add_appends(story: &mut Story<'_>, request: u64, copies: &Copies, committed_a
     let (at_once, later): (Vec<Sent<'_>>, Vec<_>) =
         all.iter().partition(|sent| sent.at.0 == first.0);
     let (index, term, has_copies) = (copies.index.0, copies.term.0, !at_once.is_empty());
-    let arrows = story.arrows(&at_once);
-    story
+    let arrows = builder.arrows(&at_once);
+    builder
         .member(first, leader, move |who| {
             Step::Appended(who, index, term, has_copies)
         })
@@ -158,14 +158,14 @@ fn add_appends(story: &mut Story<'_>, request: u64, copies: &Copies, committed_a
             .is_some_and(|at| !copies.has(sent.packet.to, at));
         if is_new || is_needed {
             let to = recording.name(sent.packet.to);
-            story.message(sent, move |who| Step::SentCopy(who, to.clone()));
+            builder.message(sent, move |who| Step::SentCopy(who, to.clone()));
             shown.push(sent);
         }
     }
 }
 
-fn add_confirmations(story: &mut Story<'_>, copies: &Copies, committed_at: At) {
-    let recording = story.recording;
+fn add_confirmations(builder: &mut Builder<'_>, copies: &Copies, committed_at: At) {
+    let recording = builder.recording;
     let mut shown = Vec::new();
     for sent in recording.sent(
         &|_, message| matches!(message.body, Body::Appended { index } if index >= copies.index),
@@ -185,20 +185,20 @@ fn add_confirmations(story: &mut Story<'_>, copies: &Copies, committed_at: At) {
                 .filter(|arrival| *arrival > committed_at)
             {
                 Some(arrival) => {
-                    let (follower, arrow) = (recording.name(member), story.arrows(&[sent]));
+                    let (follower, arrow) = (recording.name(member), builder.arrows(&[sent]));
                     let step = move |who| Step::ConfirmedLate(who, follower.clone());
-                    story
+                    builder
                         .member(arrival, sent.packet.to, step)
                         .arrows(arrow)
                         .detail_if(true);
                 }
                 None if sent.at > committed_at => {}
                 None if is_synced && sent.message.term > copies.term => {
-                    story.message(sent, move |who| {
+                    builder.message(sent, move |who| {
                         Step::ConfirmedToNewLeader(who, leader.clone())
                     });
                 }
-                None => _ = story.message(sent, move |who| Step::Confirmed(who, is_synced)),
+                None => _ = builder.message(sent, move |who| Step::Confirmed(who, is_synced)),
             }
             shown.push(key);
         }
@@ -208,14 +208,14 @@ fn add_confirmations(story: &mut Story<'_>, copies: &Copies, committed_at: At) {
         matches!(fact, Fact::Synced { member, index } if *member == leader && *index >= copies.index) && copies.has(leader, *at)
     });
     if let Some((at, _)) = synced {
-        story
+        builder
             .member(at, leader, Step::Synced)
             .detail_if(at > committed_at);
     }
 }
 
-fn add_commit(story: &mut Story<'_>, copies: &Copies) -> Option<Commit> {
-    let recording = story.recording;
+fn add_commit(builder: &mut Builder<'_>, copies: &Copies) -> Option<Commit> {
+    let recording = builder.recording;
     let (at, leader, ..) = recording.decisions().into_iter().find(|(at, member, _, decision)| {
         matches!(decision, Decision::Committed { from, to } if *from < copies.index && copies.index <= *to)
             && recording.moments[at.0].before.get(*member).is_some_and(|state| state.role == Some(Role::Leader))
@@ -241,12 +241,12 @@ fn add_commit(story: &mut Story<'_>, copies: &Copies) -> Option<Commit> {
             packet.from == leader && matches!(message.body, Body::Append { .. })
         });
         copies.retain(|sent| sent.at.0 == moment);
-        let arrows = story.arrows(&copies);
-        story
+        let arrows = builder.arrows(&copies);
+        builder
             .member((moment, usize::MAX), leader, Step::AppendedOwnEntry)
             .arrows(arrows);
     }
-    story.member(at, leader, move |who| match is_older {
+    builder.member(at, leader, move |who| match is_older {
         true if has_own => Step::CommittedWithOwn(who, index, own_term.0),
         true => Step::CommittedOlder(who, index, own_term.0),
         false => Step::Committed(who, index, confirmed, voters),
@@ -260,8 +260,8 @@ fn add_commit(story: &mut Story<'_>, copies: &Copies) -> Option<Commit> {
 }
 
 /// Adds how a later leader committed another entry at the request's index.
-fn add_other_commit(story: &mut Story<'_>, copies: &Copies) {
-    let recording = story.recording;
+fn add_other_commit(builder: &mut Builder<'_>, copies: &Copies) {
+    let recording = builder.recording;
     let found = recording.decisions().into_iter().find(|(at, member, _, decision)| {
         matches!(decision, Decision::Committed { from, to } if *from < copies.index && copies.index <= *to)
             && recording.moments[at.0].commit_term > copies.term
@@ -271,12 +271,12 @@ fn add_other_commit(story: &mut Story<'_>, copies: &Copies) {
     });
     if let Some((at, leader, ..)) = found.filter(|_| !recording.has_gaps) {
         let index = copies.index.0;
-        story.member(at, leader, move |who| Step::CommittedAnother(who, index));
+        builder.member(at, leader, move |who| Step::CommittedAnother(who, index));
     }
 }
 
-fn add_drops(story: &mut Story<'_>, request: u64) {
-    let recording = story.recording;
+fn add_drops(builder: &mut Builder<'_>, request: u64) {
+    let recording = builder.recording;
     for (at, fact) in recording.facts() {
         let Fact::Dropped(dropped) = fact else {
             continue;
@@ -294,14 +294,14 @@ fn add_drops(story: &mut Story<'_>, request: u64) {
                     })?;
                     Some(recording.arrow(packet, message.name()))
                 });
-                story
+                builder
                     .member(at, dropped.member, move |who| {
                         Step::Overwritten(who, leader.clone(), index, by.term.0)
                     })
                     .arrows(arrow);
             }
             None if dropped.request == request => {
-                story.other(
+                builder.other(
                     (at.0, usize::MAX),
                     None,
                     Step::LostFromLog(recording.name(dropped.member)),
@@ -314,12 +314,12 @@ fn add_drops(story: &mut Story<'_>, request: u64) {
 
 /// Adds how `server`, or else the first member to do so, learns of the commit and applies the entry.
 fn add_apply(
-    story: &mut Story<'_>,
+    builder: &mut Builder<'_>,
     request: u64,
     copies: &Copies,
     (commit, server): (Commit, usize),
 ) -> Option<u64> {
-    let recording = story.recording;
+    let recording = builder.recording;
     let applied = recording.facts().filter_map(|(at, fact)| match fact {
         Fact::Applied {
             member,
@@ -334,20 +334,20 @@ fn add_apply(
         .iter()
         .find(|found| found.1 == server)
         .or(applied.first())?;
-    let told = recording.decisions().into_iter().find_map(|(at, decider, packet, decision)| {
+    let announcement = recording.decisions().into_iter().find_map(|(at, decider, packet, decision)| {
         let is_own = matches!(decision, Decision::Committed { from, to } if from < copies.index && copies.index <= to);
         recording.packet(packet.filter(|_| is_own && decider == member && at > commit.at)?)
     });
-    if let Some((at, packet)) = told
+    if let Some((at, packet)) = announcement
         && let Some(message) = messages(packet).find(|message| {
             matches!(message.body, Body::Append { commit, .. } | Body::Heartbeat { commit, .. } if commit >= copies.index)
         })
     {
         let to = recording.name(member);
-        story.message(Sent { at, packet, message }, move |who| Step::AnnouncedCommit(who, to.clone()));
+        builder.message(Sent { at, packet, message }, move |who| Step::AnnouncedCommit(who, to.clone()));
     }
     // A member reports that it has applied an entry after it has told its watches.
-    story.member((at.0, 0), member, move |who| match revision {
+    builder.member((at.0, 0), member, move |who| match revision {
         Some(revision) => Step::MadeRevision(who, revision),
         None => Step::Applied(who),
     });
@@ -379,14 +379,14 @@ pub(crate) fn watch_responses(
     found.collect()
 }
 
-pub(crate) fn add_watches(story: &mut Story<'_>, revision: u64) {
-    let recording = story.recording;
+pub(crate) fn add_watches(builder: &mut Builder<'_>, revision: u64) {
+    let recording = builder.recording;
     for (at, member, connection, reply) in watch_responses(recording, revision)
         .into_iter()
         .take(WATCHES_MAX)
     {
         let arrow = reply_arrow(recording, (at, member), connection, reply);
-        story
+        builder
             .other(
                 at,
                 Some(Lane::Member(member)),

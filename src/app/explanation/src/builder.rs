@@ -96,14 +96,14 @@ fn members_during(moment: &Moment) -> Arc<[MemberState]> {
     states.collect()
 }
 
-pub(crate) struct Story<'a> {
+pub(crate) struct Builder<'a> {
     pub(crate) recording: &'a Recording,
     drafts: Vec<Draft>,
     /// The moment from which faults are shown, if that is before the first row.
     pub(crate) start: Option<usize>,
 }
 
-impl<'a> Story<'a> {
+impl<'a> Builder<'a> {
     pub(crate) const fn new(recording: &'a Recording) -> Self {
         let drafts = Vec::new();
         Self {
@@ -281,8 +281,14 @@ impl<'a> Story<'a> {
         if let Some((first, last)) = self.range() {
             (first.0..last.0).for_each(|moment| self.add_faults_in(moment));
         }
-        self.drafts
-            .arrange_by_key(|draft| (draft.at, !draft.row.actors.is_empty()));
+        // Within one place, a fault comes first, then what it breaks, and then what anyone does about it.
+        self.drafts.arrange_by_key(|draft| {
+            let is_damage = matches!(
+                draft.row.step,
+                Step::ConnectionBroke(_) | Step::LostFromLog(_)
+            );
+            (draft.at, !draft.row.actors.is_empty(), is_damage)
+        });
         let mut folded: Vec<Draft> = Vec::new();
         for draft in self.drafts {
             // The faults of one command are applied one by one, and only the last state matters.
