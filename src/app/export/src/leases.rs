@@ -38,23 +38,11 @@ impl LeaseNumbers {
     /// Finds the known lease IDs in `text`, in hex or decimal. Returns the byte range and lease
     /// number of each.
     pub(super) fn find_ids(&self, text: &str) -> Vec<(Range<usize>, usize)> {
-        let bytes = text.as_bytes();
-        let (mut found, mut at) = (Vec::new(), 0);
-        while at < bytes.len() {
-            let digits = bytes[at..]
-                .iter()
-                .take_while(|byte| byte.is_ascii_hexdigit());
-            let end = at + digits.count();
-            if end - at >= MIN_GENERATED_ID_DIGITS {
-                let word = &text[at..end];
-                let hex = i64::from_str_radix(word, 16).ok();
-                let number = hex.and_then(|hex| self.number_of(hex));
-                let number = number.or_else(|| self.number_of(word.parse().ok()?));
-                found.extend(number.map(|number| (at..end, number)));
-            }
-            at = end + 1;
-        }
+        let found = session::find_generated_ids(text, &mut |id| self.number_of(id.cast_signed()));
         found
+            .into_iter()
+            .map(|(range, _, number)| (range, number))
+            .collect()
     }
 
     /// Replaces each known lease ID in `text` with the result of `replacement`, which receives the

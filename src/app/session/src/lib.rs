@@ -69,9 +69,11 @@ pub use terminal::shell::{
     FIRST_SHELL, REPL_SHELL, SCRIPT_SHELL, UNNUMBERED_LINE, notice_to_event,
 };
 pub use terminal::transcript::replace_control_chars;
-#[doc(hidden)]
-pub use time::ReplayedStep;
 pub use time::{Navigation, Position, Seek};
+#[doc(hidden)]
+pub use time::{
+    Pairing, Rebase, RebaseError, ReplayedStep, SkipReason, SkippedInput, find_generated_ids,
+};
 
 use inputs::journal::JournalEntry;
 use scene::Scene;

@@ -50,6 +50,8 @@ pub(super) struct Scene {
     /// The format of the latest input. Code that has changed since that format keeps its old
     /// behavior. This is not hashed, so old sessions keep their hashes.
     pub(super) input_format: InputFormat,
+    /// The index of the latest input that planned a leader's crash.
+    pub(super) crash_input: Option<usize>,
     /// The member that the shells ask first if they use all members.
     pub(super) current_member: usize,
     /// The number of time slices that programs have spent on pure computation. It is used to
@@ -115,6 +117,8 @@ pub(super) enum TimelineEvent {
     Fault(FaultEvent, Option<usize>),
     /// The command with this run ID sent a request, or received a response to it.
     Request(u64, EntryRequest),
+    /// The command with this run ID was given the ID of a new lease or member.
+    CreatedId(u64, u64),
     /// A shell echoed this command line, whether or not it starts a program.
     Typed(Arc<CommandRecord>, Arc<Line>),
     /// A command received a response, which explains its next output.
@@ -162,6 +166,7 @@ impl Scene {
             command_records: List::new(),
             inputs: 0,
             input_format: InputFormat::default(),
+            crash_input: None,
             current_member: 0,
             cpu_slices: 0,
             program_requests: 0,
@@ -314,6 +319,7 @@ impl Scene {
         }
         self.end_leaderless_external_streams();
         self.announce_exits();
+        self.crash_leader_if_due();
         self.record_timed_out_waits(waits);
         if happened == Happened::Something || self.timeline_events.len() > reported {
             self.observe_outcome();

@@ -93,7 +93,7 @@ impl Scene {
         Some(self.request_event(trail, Event::CommittedLate(write)))
     }
 
-    pub(super) fn most_applied_node(&self) -> Option<&Node> {
+    pub(crate) fn most_applied_node(&self) -> Option<&Node> {
         let members = self.world.nodes().filter(|node| node.is_member());
         members.max_by_key(|node| node.state().consistent_index())
     }

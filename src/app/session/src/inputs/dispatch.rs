@@ -7,7 +7,10 @@ impl Scene {
     /// Applies one user input, with the behavior of its format.
     pub(crate) fn apply_entry(&mut self, entry: &JournalEntry) -> Result<(), Refusal> {
         let before = self.input_format;
-        self.set_input_format(entry.format);
+        // These are also inserted into older sessions, whose behavior must not change with them.
+        if !matches!(entry.input, Input::CrashLeader { .. } | Input::Reseed(_)) {
+            self.set_input_format(entry.format);
+        }
         self.dispatch_input(&entry.input)
             .inspect_err(|_| self.set_input_format(before))
     }
@@ -58,7 +61,18 @@ impl Scene {
                 let faults = std::slice::from_ref(fault);
                 self.attribute_faults(Some(self.inputs), |scene| scene.apply_faults(faults))?;
             }
+            Input::CrashLeader {
+                step,
+                command,
+                call,
+            } => {
+                let owner = sim::Owner(self.runs.saturating_add_signed(*command));
+                self.world.plan_leader_crash((owner, *call), *step);
+                self.crash_input = Some(self.inputs);
+            }
+            Input::Reseed(seed) => self.world.reseed(*seed),
         }
+        self.crash_leader_if_due();
         self.inputs += 1;
         self.observe_outcome();
         Ok(())

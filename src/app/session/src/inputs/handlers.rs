@@ -211,6 +211,15 @@ impl Scene {
         Ok(())
     }
 
+    /// Carries out an [`crate::Input::CrashLeader`] whose write has just reached its step.
+    pub(crate) fn crash_leader_if_due(&mut self) {
+        if let Some(leader) = self.world.take_due_crash() {
+            let kill = [Fault::Process(leader, sim::ProcessFault::Kill)];
+            let result = self.attribute_faults(self.crash_input, |scene| scene.apply_faults(&kill));
+            debug_assert_eq!(result, Ok(()));
+        }
+    }
+
     /// Wipes the disk of each added member that still has a removed member's data. Old saved
     /// scripts (format version 4 or earlier) expect an added member to start on an empty data
     /// directory.

@@ -4,7 +4,7 @@ use bytes::Bytes;
 
 use crate::{Borrowed, ExternalAction};
 use ctl::job::Signal;
-use sim::Fault;
+use sim::{CrashStep, Fault};
 
 /// Something that a user or an external client does to a session. Inputs are recorded, and replaying
 /// them reproduces the session.
@@ -61,6 +61,15 @@ pub enum Input {
     External { call: u64, action: ExternalAction },
     /// Injects or repairs a fault.
     Fault(Fault),
+    /// Kills the leader when a write reaches `step`. `command` counts from the latest command so far, so 1
+    /// is the next one. `call` is the number of the write among that command's calls.
+    CrashLeader {
+        step: CrashStep,
+        command: i64,
+        call: u32,
+    },
+    /// Draws all timings anew from this moment on.
+    Reseed(u64),
 }
 
 impl Input {
@@ -90,7 +99,9 @@ impl Input {
             | Self::File { .. }
             | Self::Borrow(_)
             | Self::External { .. }
-            | Self::Fault(_) => None,
+            | Self::Fault(_)
+            | Self::CrashLeader { .. }
+            | Self::Reseed(_) => None,
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The journal of a session: its inputs, each with its position in virtual time.
 
+use super::activity::Activity;
 use crate::{Input, Refusal, Session};
 use units::{InputFormat, Micros};
 
@@ -23,6 +24,7 @@ pub(crate) struct JournalEntry {
     pub(crate) settled: bool,
     /// The number of command runs started before this input.
     pub(crate) runs: u64,
+    pub(crate) activity: Activity,
     pub(crate) input: Input,
     /// The script version whose behavior the input has.
     pub(crate) format: InputFormat,
@@ -48,6 +50,7 @@ impl Session {
             stamp: self.scene.stamp(),
             settled: self.scene.has_no_due_events(),
             runs: self.scene.runs,
+            activity: self.scene.activity(Some(&input)),
             input,
             format,
         };

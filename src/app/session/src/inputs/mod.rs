@@ -1,5 +1,6 @@
 //! Everything that changes a session from outside, and the journal that records it.
 
+pub(crate) mod activity;
 mod dispatch;
 pub(crate) mod external;
 pub(crate) mod format;

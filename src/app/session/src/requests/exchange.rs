@@ -418,6 +418,13 @@ impl Scene {
         let (number, answer) = match event {
             Event::Response { call, result, .. } => {
                 self.record_outcome(run, *call, result);
+                let created = match result {
+                    Ok(Response::LeaseGrant(granted)) => Some(granted.id.cast_unsigned()),
+                    Ok(Response::MemberAdd(added)) => added.member.as_ref().map(|member| member.id),
+                    _ => None,
+                };
+                self.timeline_events
+                    .extend(created.map(|id| crate::scene::TimelineEvent::CreatedId(run, id)));
                 let answer = match result {
                     Ok(response) => Ok(ClientResponse::Response(truncate_response(response))),
                     Err(error) => Err(error.clone()),

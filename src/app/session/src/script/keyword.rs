@@ -76,6 +76,8 @@ words! {
         /// An action on a gRPC call by a real program connected to the simulator.
         External "outside",
         Fault "sim",
+        CrashLeader "crash-leader-after",
+        Reseed "reseed-timings",
     }
 }
 
@@ -123,6 +125,8 @@ impl InputKeyword {
             Input::Borrow(_) => Self::Borrow,
             Input::External { .. } => Self::External,
             Input::Fault(_) => Self::Fault,
+            Input::CrashLeader { .. } => Self::CrashLeader,
+            Input::Reseed(_) => Self::Reseed,
         }
     }
 }

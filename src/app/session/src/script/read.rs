@@ -426,6 +426,11 @@ impl ScriptParser {
                 let bytes = bytes.into();
                 Input::File { path, bytes }
             }
+            InputKeyword::CrashLeader | InputKeyword::Reseed if self.format < InputFormat::V9 => {
+                return syntax_error(&format!("{} needs script version 9", keyword.word()));
+            }
+            InputKeyword::CrashLeader => parse_leader_crash(rest)?,
+            InputKeyword::Reseed => Input::Reseed(parse_number(argument()?.as_bytes())?),
             InputKeyword::Borrow => Input::Borrow(parse_borrowed_file(rest)?),
             InputKeyword::External => parse_external_action(rest)?,
             InputKeyword::Run => {
@@ -439,6 +444,23 @@ impl ScriptParser {
             }
         }])
     }
+}
+
+/// Parses the arguments of a `crash-leader-after` line: the step, the command and the call.
+fn parse_leader_crash(rest: &str) -> ScriptResult<Input> {
+    let (step, rest) = next_text_token(rest)?;
+    let (command, rest) = next_text_token(rest)?;
+    let (call, _) = next_text_token(rest)?;
+    let Some(step) = sim::CrashStep::from_name(&step) else {
+        return syntax_error(
+            "expected a step of a write, such as: crash-leader-after appended 1 1",
+        );
+    };
+    Ok(Input::CrashLeader {
+        step,
+        command: parse_number(command.as_bytes())?,
+        call: parse_number(call.as_bytes())?,
+    })
 }
 
 /// Parses the arguments of a `borrow` line: the path, the size in bytes and the SHA-256 digest.

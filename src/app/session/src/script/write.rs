@@ -218,6 +218,12 @@ impl<'a> Writer<'a> {
             Input::External { call, action } => {
                 format!("{call} {}", format_external_action(action))
             }
+            Input::CrashLeader {
+                step,
+                command,
+                call,
+            } => format!("{} {command} {call}", step.name()),
+            Input::Reseed(seed) => seed.to_string(),
             // The formatted fault already starts with the `sim` keyword.
             Input::Fault(fault) => return format_fault(fault, &self.member_names),
             Input::Interrupt { .. } | Input::EndOfInput { .. } => return keyword.word().to_owned(),

@@ -21,7 +21,7 @@ fn is_endless(line: &str) -> bool {
 
 impl Shell {
     /// Whether nothing runs or waits here, so that a copy can replace the shell's state.
-    fn is_vacant(&self) -> bool {
+    pub(crate) fn is_vacant(&self) -> bool {
         self.kind == ShellKind::Etcdctl
             && self.state() == ShellState::Idle
             && self.background.is_empty()

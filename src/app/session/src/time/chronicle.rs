@@ -79,6 +79,14 @@ pub(crate) struct CommandStart {
     pub(crate) typed: Arc<CommandRecord>,
 }
 
+/// A record that a command was given the ID of a new lease or member.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct CreatedId {
+    pub(crate) at: Position,
+    pub(crate) run: u64,
+    pub(crate) id: u64,
+}
+
 /// The events of one branch.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Chronicle {
@@ -94,6 +102,7 @@ pub(crate) struct Chronicle {
     pub(crate) leases: List<LeaseRecord>,
     pub(crate) faults: List<FaultRecord>,
     pub(crate) commands: List<CommandStart>,
+    pub(crate) created_ids: List<CreatedId>,
     /// The positions at which a member started a campaign, granted a vote or received a vote.
     votes: List<Position>,
 }
@@ -111,7 +120,9 @@ impl Chronicle {
                 ) => source.command.run == pending.source.command.run && pending.end.is_none(),
                 _ => matches!(
                     event,
-                    TimelineEvent::Command(_) | TimelineEvent::Request(..)
+                    TimelineEvent::Command(_)
+                        | TimelineEvent::Request(..)
+                        | TimelineEvent::CreatedId(..)
                 ),
             };
             if let Some(done) = pending.take_if(|_| !continues) {
@@ -137,6 +148,9 @@ impl Chronicle {
                     self.log
                         .push(at, Body::Fault(Arc::clone(&what)), Origin::of_input(input));
                     self.faults.push_back(FaultRecord { at, what });
+                }
+                TimelineEvent::CreatedId(run, id) => {
+                    self.created_ids.push_back(CreatedId { at, run, id })
                 }
                 TimelineEvent::Request(run, key) => requests.push((run, key)),
                 TimelineEvent::Typed(command, line) => {
@@ -285,6 +299,7 @@ impl Chronicle {
             leases,
             faults: events_up_to(&self.faults, here, |fault| fault.at),
             commands: events_up_to(&self.commands, here, |started| started.at),
+            created_ids: events_up_to(&self.created_ids, here, |created| created.at),
             votes: events_up_to(&self.votes, here, |at| *at),
         }
     }
@@ -303,6 +318,7 @@ impl Chronicle {
         self.leases = events_from(&self.leases, before, |lease_record| lease_record.at);
         self.faults = events_from(&self.faults, before, |fault| fault.at);
         self.commands = events_from(&self.commands, before, |started| started.at);
+        self.created_ids = events_from(&self.created_ids, before, |created| created.at);
         self.votes = events_from(&self.votes, before, |at| *at);
     }
 

@@ -14,6 +14,7 @@ mod facts;
 mod keyframes;
 mod other_release;
 mod position;
+mod rebase;
 mod replay;
 mod travel;
 mod undo;
@@ -23,6 +24,7 @@ pub(super) use branch::{Branch, Fork, INPUTS_MAX};
 pub(super) use chronicle::{Chronicle, CommitRecord, LeaseEvent, partition_point};
 pub use facts::ReplayedStep;
 pub use position::Position;
+pub use rebase::{Pairing, Rebase, RebaseError, SkipReason, SkippedInput, find_generated_ids};
 pub(super) use replay::{BranchReplay, Replay, ReplayTarget, Stop};
 pub(super) use undo::Undone;
 

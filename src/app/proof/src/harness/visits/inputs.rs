@@ -13,7 +13,7 @@ use session::{
     script::{Directive, InputKeyword},
     view::{ShellKind, ShellState},
 };
-use sim::{Config, MemberConfig};
+use sim::{Config, CrashStep, MemberConfig};
 use units::{Micros, Rng};
 
 /// Command lines to type into a shell. They include shell scripts, `sim` commands and invalid input
@@ -262,6 +262,21 @@ impl Inputs {
                 debug_assert_eq!(FaultKind::of(&fault), kind);
                 Input::Fault(fault)
             }
+            InputKeyword::CrashLeader => {
+                let steps = [
+                    CrashStep::Sent,
+                    CrashStep::Appended,
+                    CrashStep::Confirmed(1),
+                    CrashStep::Applied,
+                ];
+                let step = steps[random_index(&mut self.rng, steps.len())];
+                Input::CrashLeader {
+                    step,
+                    command: self.rng.below(3).cast_signed() - 1,
+                    call: 1,
+                }
+            }
+            InputKeyword::Reseed => Input::Reseed(self.rng.next_u64()),
             _ => unreachable!("{keyword:?} has no generator"),
         }
     }

@@ -1,0 +1,220 @@
+//! Carries an original input over to the new branch, where its shell, its command or its IDs may differ.
+
+use super::{Rebase, ids::replace_ids};
+use crate::{
+    Input, JournalEntry, Refusal,
+    event_log::Body,
+    view::{ShellKind, ShellState},
+};
+use sim::Fault;
+use units::{InputFormat, Micros, sentences};
+
+sentences! {
+    /// Why an input no longer applies.
+    #[derive(Clone, Debug, PartialEq, Eq)]
+    #[non_exhaustive]
+    pub enum SkipReason;
+
+    Rejected(why: Refusal) "{why}";
+    NamesMessage "it names a message of the original run", "它指定的是原来那次运行中的一条消息";
+    CommandHasEnded "its command is no longer waiting for it", "它所属的命令已经不再等待它";
+    IdWasNotCreated "its lease or member was not created", "它用到的租约或成员没有被创建";
+}
+
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct SkippedInput {
+    /// Its index and its time in the original.
+    pub index: usize,
+    pub time: Micros,
+    pub input: Input,
+    pub reason: SkipReason,
+}
+
+const fn shell_of(input: &mut Input) -> Option<&mut String> {
+    match input {
+        Input::Submit { shell, .. }
+        | Input::Run { shell, .. }
+        | Input::Interrupt { shell }
+        | Input::Signal { shell, .. }
+        | Input::Stdin { shell, .. }
+        | Input::EndOfInput { shell }
+        | Input::Endpoint { shell, .. } => Some(shell),
+        _ => None,
+    }
+}
+
+impl Rebase {
+    pub(super) fn adapt(&mut self, entry: &JournalEntry) -> Result<Input, SkipReason> {
+        let mut input = entry.input.clone();
+        if !self.is_changed {
+            return Ok(input);
+        }
+        self.follow_ids(&mut input)?;
+        self.check_faults(&input)?;
+        let is_line = matches!(input, Input::Submit { .. });
+        if let Some(shell) = shell_of(&mut input) {
+            *shell = match entry.activity.recipient {
+                Some(command) => self
+                    .shell_of_command(command, is_line)
+                    .ok_or(SkipReason::CommandHasEnded)?,
+                None => self.available_shell(shell, entry.format)?,
+            };
+        }
+        match &mut input {
+            Input::CopyShell { name, original } => {
+                *original = self.new_shell_name(original);
+                let target = self.new_shell_name(name);
+                let is_usable = target != *original
+                    && self
+                        .session
+                        .scene
+                        .shell(&target)
+                        .is_none_or(|shell| shell.is_vacant());
+                *name = if is_usable {
+                    target
+                } else {
+                    self.move_shell(name)
+                };
+            }
+            Input::OpenShell { name } | Input::OpenGoShell { name } => {
+                self.shell_names.remove(name);
+                if self.session.scene.shell(name).is_some() {
+                    *name = self.move_shell(name);
+                }
+            }
+            Input::CloseShell { name } => *name = self.new_shell_name(name),
+            _ => {}
+        }
+        Ok(input)
+    }
+
+    fn new_shell_name(&self, original: &str) -> String {
+        self.shell_names
+            .get(original)
+            .map_or(original, String::as_str)
+            .to_owned()
+    }
+
+    /// Returns an unused name, which the original shell has from now on.
+    fn move_shell(&mut self, original: &str) -> String {
+        let name = self.session.free_shell_name();
+        self.shell_names.insert(original.to_owned(), name.clone());
+        name
+    }
+
+    /// Returns the shell in which the command of an original input now runs.
+    fn shell_of_command(&self, original: usize, must_read: bool) -> Option<String> {
+        let new = self.pairing.new_input(original)?;
+        let shell = self
+            .session
+            .scene
+            .shells()
+            .find(|shell| shell.foreground_input() == Some(new))?;
+        (!must_read || shell.state() == ShellState::Reading).then(|| shell.name.clone())
+    }
+
+    /// Returns the shell for an original shell's next command. If a command there no longer ends, this is a
+    /// copy, as it would be in the playground.
+    fn available_shell(
+        &mut self,
+        original: &str,
+        format: InputFormat,
+    ) -> Result<String, SkipReason> {
+        let name = self.new_shell_name(original);
+        let shell = self
+            .session
+            .scene
+            .shell(&name)
+            .filter(|shell| shell.kind == ShellKind::Etcdctl);
+        if !shell
+            .and_then(|shell| shell.foreground_input())
+            .is_some_and(|input| self.had_finished(input))
+        {
+            return Ok(name);
+        }
+        let copy = self.session.free_shell_name();
+        let input = Input::CopyShell {
+            name: copy.clone(),
+            original: name,
+        };
+        self.apply(input, format.max(InputFormat::V8), None)
+            .map_err(SkipReason::Rejected)?;
+        self.shell_names.insert(original.to_owned(), copy.clone());
+        Ok(copy)
+    }
+
+    fn follow_ids(&self, input: &mut Input) -> Result<(), SkipReason> {
+        let mut is_missing = false;
+        let mut follow = |text: &str| {
+            replace_ids(text, &mut |id| {
+                let new = self.pairing.new_id(id, self.next)?;
+                is_missing |= new.is_none();
+                new
+            })
+        };
+        match input {
+            Input::Submit { line: text, .. } | Input::Stdin { text, .. } => *text = follow(text),
+            Input::Run { command, .. } => {
+                command.text = follow(&command.text);
+                for word in command.words.iter_mut().chain(&mut command.stdin) {
+                    if let Ok(text) = str::from_utf8(word) {
+                        *word = follow(text).into_bytes();
+                    }
+                }
+            }
+            Input::File { bytes, .. } => {
+                if let Ok(text) = str::from_utf8(bytes) {
+                    *bytes = follow(text).into();
+                }
+                // Other parts of a file may still be needed.
+                return Ok(());
+            }
+            _ => {}
+        }
+        if is_missing {
+            Err(SkipReason::IdWasNotCreated)
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Rejects a fault that applied in the original, and would now fail or hit another message.
+    fn check_faults(&self, input: &Input) -> Result<(), SkipReason> {
+        let faults = match input {
+            Input::Fault(fault) => vec![fault.clone()],
+            Input::Submit { line, .. }
+                if line.trim_start().starts_with("sim ") && self.has_injected_fault() =>
+            {
+                self.session.parse_faults(line).unwrap_or_default()
+            }
+            _ => return Ok(()),
+        };
+        if faults
+            .iter()
+            .any(|fault| matches!(fault, Fault::Message { .. }))
+        {
+            return Err(SkipReason::NamesMessage);
+        }
+        if faults.is_empty() {
+            return Ok(());
+        }
+        self.session
+            .scene
+            .clone()
+            .apply_faults(&faults)
+            .map_err(SkipReason::Rejected)
+    }
+
+    /// Whether the next original input injected a fault at once.
+    fn has_injected_fault(&self) -> bool {
+        let entries = &self.original.chronicle.log.entries;
+        let first = entries.partition_point(|entry| entry.at.inputs <= self.next);
+        (first..entries.len())
+            .map(|index| &entries[index])
+            .take_while(|entry| entry.at.inputs == self.next + 1)
+            .any(|entry| {
+                matches!(entry.body, Body::Fault(_)) && entry.origin.input == Some(self.next)
+            })
+    }
+}

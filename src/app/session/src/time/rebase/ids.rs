@@ -1,0 +1,52 @@
+//! Finds the lease and member IDs in text. They differ between clusters, and between branches.
+
+use std::ops::Range;
+
+/// A shorter ID was chosen by a client, and is the same everywhere.
+const GENERATED_DIGITS_MIN: usize = 12;
+
+/// The width to which etcdctl pads a lease ID.
+const PADDED_DIGITS: usize = 16;
+
+/// Finds the IDs in `text`, in hex or decimal, for which `look_up` has a result. Returns each one's byte
+/// range, whether it is in hex, and that result.
+pub fn find_generated_ids<T>(
+    text: &str,
+    look_up: &mut dyn FnMut(u64) -> Option<T>,
+) -> Vec<(Range<usize>, bool, T)> {
+    let (mut found, mut at) = (Vec::new(), 0);
+    while at < text.len() {
+        let end = at
+            + text.as_bytes()[at..]
+                .iter()
+                .take_while(|byte| byte.is_ascii_hexdigit())
+                .count();
+        if end - at >= GENERATED_DIGITS_MIN {
+            let mut read = |radix| {
+                Some((
+                    at..end,
+                    radix == 16,
+                    look_up(u64::from_str_radix(&text[at..end], radix).ok()?)?,
+                ))
+            };
+            found.extend(read(16).or_else(|| read(10)));
+        }
+        at = end + 1;
+    }
+    found
+}
+
+/// Replaces each ID for which `replacement` has another, in the notation that it had.
+pub(super) fn replace_ids(text: &str, replacement: &mut dyn FnMut(u64) -> Option<u64>) -> String {
+    let (mut replaced, mut from) = (String::new(), 0);
+    for (range, is_hex, id) in find_generated_ids(text, replacement) {
+        replaced.push_str(&text[from..range.start]);
+        replaced.push_str(&match is_hex {
+            true if range.len() == PADDED_DIGITS => format!("{id:016x}"),
+            true => format!("{id:x}"),
+            false => id.to_string(),
+        });
+        from = range.end;
+    }
+    replaced + &text[from..]
+}
