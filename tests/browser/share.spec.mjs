@@ -43,7 +43,7 @@ test("share: a link reopens the playground without undone or rewound commands", 
   await recipient.leave();
 
   const colleague = await openLink(browser, appUrl, wholeLink);
-  await colleague.button("Switch timeline (2/2)").click();
+  await colleague.page.getByLabel("Timeline to show").selectOption("Original timeline");
   await colleague.printed(/^second$/);
   await colleague.leave();
 });

@@ -72,7 +72,7 @@ async function rewindSlider(browser, base) {
   await student.byTestId("terminal").getByRole("button", { name: "Continue from here" }).click();
   await student.printed(/^1$/);
   assert.doesNotMatch(await entries(".entry"), /later|killed/);
-  await student.button("Switch timeline (2/2)").click();
+  await student.page.getByLabel("Timeline to show").selectOption("Original timeline");
   await student.page
     .getByRole("log")
     .getByText(/^later$/)

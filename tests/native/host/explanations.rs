@@ -95,6 +95,7 @@ fn path_round_trips_through_its_text() {
         entry: 12,
         request: Some(3),
         causes: vec![5, 0],
+        ..ExplanationPath::of_entry(0)
     };
     assert_eq!(
         (path.to_string().as_str(), "12r3.5.0".parse()),
@@ -107,6 +108,9 @@ fn path_round_trips_through_its_text() {
         "1.",
         "-1",
         "1.x",
+        "1-",
+        "1-crash",
+        "1-edit-2-edit",
         &format!("1{}", ".0".repeat(17)),
     ] {
         assert!(text.parse::<ExplanationPath>().is_err(), "{text}");

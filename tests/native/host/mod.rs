@@ -19,3 +19,4 @@ mod switching_sessions;
 mod time_travel;
 mod undo;
 mod user;
+mod what_if;

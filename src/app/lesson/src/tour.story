@@ -299,3 +299,5 @@ say en Redis answers before it copies a write, so it is faster but can lose one.
 say zh Redis 先应答、后复制，所以更快，但可能丢写入。etcd 适合量小但不能出错的数据：配置、锁、服务地址。
 say en In etcd’s docs, keeping old revisions is **MVCC**, and copying and voting is **Raft**.
 say zh 在 etcd 文档里，保留历史版本叫 **MVCC**，复制和投票的规则叫 **Raft**。
+say en Next, in the Playground, click **What if…** on a command to change it and compare what happens.
+say zh 接下来，到“自由练习”里点击一条命令的**假如…**，改一改它，对比会发生什么。

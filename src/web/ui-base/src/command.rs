@@ -2,5 +2,5 @@
 
 pub use ui_state::{
     EdgePositions, ExplanationPath, InspectorTab, Layout, LayoutCommand, PanelId, PanelLayout,
-    PhonePicture, Selection, Splitter, UiCommand, UiState, WindowShape,
+    PhonePicture, Selection, Splitter, UiCommand, UiState, WhatIf, WindowShape,
 };

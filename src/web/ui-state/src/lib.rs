@@ -17,7 +17,7 @@ mod targets;
 
 pub use command::{LayoutCommand, UiCommand};
 pub use edges::EdgePositions;
-pub use explanation::ExplanationPath;
+pub use explanation::{ExplanationPath, WhatIf};
 pub use layout::Layout;
 pub use panels::{PanelLayout, WindowShape};
 pub use playground::{PhonePicture, PlaygroundLayout};

@@ -21,6 +21,8 @@ pub struct UiState {
     playground: PlaygroundLayout,
     edges: EdgePositions,
     explanation: Option<ExplanationPath>,
+    /// What was open when the user changed a command, and is open again after the comparison.
+    before_edit: Option<ExplanationPath>,
     /// Whether explanations show the names of messages, disk syncs and times.
     shows_protocol: bool,
 }
@@ -86,7 +88,20 @@ impl UiState {
     }
 
     pub fn explain(&mut self, path: Option<ExplanationPath>) {
-        self.explanation = path;
+        let is_edit = path.as_ref().is_some_and(ExplanationPath::is_edit);
+        let earlier = std::mem::replace(&mut self.explanation, path);
+        if !earlier.as_ref().is_some_and(ExplanationPath::is_edit) {
+            self.before_edit = earlier;
+        }
+        self.before_edit.take_if(|_| !is_edit);
+    }
+
+    /// Returns what *Back* opens.
+    pub fn previous_explanation(&self) -> Option<ExplanationPath> {
+        self.explanation
+            .clone()?
+            .parent()
+            .or_else(|| self.before_edit.clone())
     }
 
     pub fn toggle_protocol(&mut self) {

@@ -11,8 +11,8 @@ ui_base::texts! {
 
     /// The label of the button that shows the rules, and the heading above them.
     title: [&'static str; 2] =
-        ["What if…?", "What if a rule were missing?"],
-        ["如果……？", "如果少了一条规则，会怎样？"];
+        ["Rules", "What if a rule were missing?"],
+        ["规则", "如果少了一条规则，会怎样？"];
 
     /// The title of the settings dialog.
     settings: &'static str = "Settings", "设置";

@@ -33,7 +33,7 @@ fn render_message_legend_item(kind: MessageKind, name: &'static str, lost: bool)
 pub fn render_stage_header(pane: &PanelProps, view: &Cluster, open: Overlay) -> Html {
     let (host, app_strings) = (&pane.host, pane.words);
     let strings = app_strings.stage();
-    let [what_if, rules] = app_strings.rules().title;
+    let [label, rules] = app_strings.rules().title;
     let open = matches!(open, Overlay::PartitionDialog(_));
     html! {
         <header class="panel__head">
@@ -61,7 +61,7 @@ pub fn render_stage_header(pane: &PanelProps, view: &Cluster, open: Overlay) -> 
             <button type="button" class="button button--quiet" data-act="rules"
                 aria-label={rules} title={rules} aria-description=""
                 onclick={checks::rule_switches_handler(host)}>
-                { what_if }
+                { label }
             </button>
             <Button variant={Variant::Quiet} target={Target::Dialog(legend::ID)}>
                 { strings.legend }

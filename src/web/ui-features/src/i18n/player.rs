@@ -68,7 +68,8 @@ ui_base::texts! {
     ago: fn(&str) -> String = |seconds| format!("{seconds} s ago"), |seconds| format!("{seconds} 秒前");
     continue_from_here: &'static str = "Continue from here", "从这里继续";
     later_is_kept: &'static str = "Continuing from the past starts a new timeline. The old one is kept.", "从过去继续会产生一条新的时间线，原来的那条仍然保留。";
-    switch_timeline: fn(usize, usize) -> String = |number, count| format!("Switch timeline ({number}/{count})"), |number, count| format!("切换时间线（{number}/{count}）");
+    timeline_choice: &'static str = "Timeline to show", "要显示的时间线";
+    first_timeline: &'static str = "Original timeline", "原来的时间线";
     back_to_now: &'static str = "Back to now", "回到现在";
     redo: &'static str = "Redo", "重做";
     undid_command: fn(&str) -> String =

@@ -51,6 +51,8 @@ pub(super) struct SharedSession {
     /// Whether they include the other branches, which hold the commands that the user rewound.
     pub(super) has_all_branches: bool,
     pub(super) view: SharedView,
+    /// The lines of the script that reopen the comparison with an edited command.
+    pub(super) edit: String,
 }
 
 impl PartialEq for SharedSession {
@@ -76,7 +78,7 @@ impl SharedSession {
         if self.view.is_page() {
             return Some(url);
         }
-        let script = self.serialize(question, Style::Short)?;
+        let script = self.serialize(question, Style::Short)? + &self.edit;
         Some(format!(
             "{url}#{}",
             fragment(&compression::deflate(script.as_bytes()).await?)
@@ -238,6 +240,7 @@ pub fn ShareButton(props: &Props) -> Html {
                 embeds_files: false,
                 has_all_branches: false,
                 view: view.clone(),
+                edit: host.edit_for_script(),
             });
         })
     };

@@ -65,6 +65,7 @@ fn details(link: &SessionLink) -> String {
 
 async fn create_link(host: &Host, view: SharedView) -> SessionLink {
     let shared = SharedSession {
+        edit: String::new(),
         session: Rc::new(host.read(Session::clone)),
         embeds_files: false,
         has_all_branches: false,

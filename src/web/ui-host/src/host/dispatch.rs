@@ -125,7 +125,7 @@ impl Host {
 
     /// The Workbench shows an explanation in its Request tab.
     fn explain(&self, path: Option<ExplanationPath>) -> Outcome {
-        let path = path.filter(|path| self.can_explain(path.entry));
+        let path = path.and_then(|path| self.allowed_path(path));
         let is_open = path.is_some();
         let mut effects = self.set_explanation(path).then(Vec::new)?;
         if is_open {
@@ -138,8 +138,9 @@ impl Host {
     }
 
     fn leave_explanation(&self) -> Outcome {
-        let path = self.ui().explanation()?.clone();
-        self.explain(path.parent())
+        self.ui().explanation()?;
+        let previous = self.ui().previous_explanation();
+        self.explain(previous)
     }
 
     fn show_editor(&self, is_open: bool) -> Outcome {

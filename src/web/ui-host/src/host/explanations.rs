@@ -12,9 +12,18 @@ impl Host {
         self.read(Session::task).is_none() && (is_lesson_screen || !self.read(Session::is_guided))
     }
 
-    pub(super) fn can_explain(&self, entry: u64) -> bool {
-        let entry = self.read(|session| session.console_entry_with_id(entry));
-        self.allows_explanations() && entry.is_some_and(|entry| explanation::is_explainable(&entry))
+    /// Returns as much of a path as this session can show.
+    pub(super) fn allowed_path(&self, path: ExplanationPath) -> Option<ExplanationPath> {
+        if path.is_edit() {
+            return self.complete_edit(path);
+        }
+        let entry = self.read(|session| session.console_entry_with_id(path.entry))?;
+        let path = if self.allows_what_if() {
+            path
+        } else {
+            path.with_what_if(None)
+        };
+        (self.allows_explanations() && explanation::is_explainable(&entry)).then_some(path)
     }
 
     /// Whether the clock waits, because an explanation hides the pictures.

@@ -58,7 +58,7 @@ async fn open_link_with(
     let load_id = host.begin_open_attempt();
     let result = replay_link(host, load_id, source, new_playback).await;
     let arrival = match &result {
-        Ok(Some(playback)) => OpenStatus::Opened(ReplayOutcome::from_playback(playback)),
+        Ok(Some((playback, _))) => OpenStatus::Opened(ReplayOutcome::from_playback(playback)),
         Ok(None) => OpenStatus::Idle,
         Err(error) => OpenStatus::Failed(error.clone(), source.into()),
     };
@@ -67,10 +67,11 @@ async fn open_link_with(
     }
     let playback = result.inspect_err(|_| host.set_open_status(arrival.clone()))?;
     let opened = playback.is_some();
-    if let Some(playback) = playback {
+    if let Some((playback, script)) = playback {
         let question = playback.script().selection.clone();
         host.open_foreign_session(playback.into_session());
         set_link_question(host, &question);
+        host.restore_edit_from_script(&script);
     }
     // A reload opens an unchanged shared session from its link again.
     let stays_dismissed = opened && super::sessions::was_notice_dismissed_for(source);
@@ -86,7 +87,7 @@ async fn replay_link(
     load_id: u64,
     source: &str,
     new_playback: PlaybackConstructor,
-) -> Result<Option<Playback>, LinkError> {
+) -> Result<Option<(Playback, String)>, LinkError> {
     let text = if source.contains(['\n', '\r']) {
         strip_ansi_escapes(&normalize_text(source)).into_owned()
     } else {
@@ -100,14 +101,15 @@ async fn replay_link(
                 .ok_or(LinkError::Packing)?,
         )?
     };
-    replay_script(host, &text, new_playback, &|percent| {
+    let playback = replay_script(host, &text, new_playback, &|percent| {
         let is_current = host.is_current_open_attempt(load_id);
         if is_current && host.open_status() != OpenStatus::Opening(percent) {
             host.set_open_status(OpenStatus::Opening(percent));
         }
         is_current
     })
-    .await
+    .await?;
+    Ok(playback.map(|playback| (playback, text)))
 }
 
 /// Replays a script without opening its session.

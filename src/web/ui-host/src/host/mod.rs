@@ -41,6 +41,7 @@ mod time_state;
 mod time_travel;
 mod ui;
 mod undo;
+mod what_if;
 
 use std::{
     cell::{Cell, RefCell},

@@ -1,14 +1,21 @@
-//! Draws the explanations that the `explanation` crate computes.
+//! Draws what the `explanation` and `what-if` crates compute.
 //!
 //! [`Sequence`] draws one. [`ExplanationPanel`] frames the one that the user has opened, and
 //! [`RequestExplanation`] follows a request while it runs.
 
 mod arrows;
+mod comparison;
+mod crashes;
+mod differences;
+mod keys;
 mod lanes;
 mod panel;
 mod request;
+mod resolve;
 mod sequence;
+mod slices;
 mod terms;
+mod timings;
 
 pub use panel::ExplanationPanel;
 pub(crate) use panel::{render_protocol_switch, why_button_id};

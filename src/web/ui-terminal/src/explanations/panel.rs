@@ -4,12 +4,19 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::sequence::{Sequence, shown_rows};
+use super::{
+    comparison::{ComparisonView, Source},
+    crashes::{crash_column, render_crash_notes},
+    resolve::{Resolved, resolve},
+    sequence::{Sequence, shown_rows},
+    slices::use_task,
+    timings::render_timings,
+};
 use crate::i18n::TerminalStrings as _;
-use explanation::{Explanation, Subject, explain, main_subject, rpc_name, subjects};
-use session::{Session, model::EntryContent};
+use explanation::{Subject, rpc_name};
+use session::model::EntryContent;
 use ui_base::{
-    command::{ExplanationPath, UiCommand},
+    command::{ExplanationPath, UiCommand, WhatIf},
     components::{Button, Field, Size, Variant},
     drawing::{icon::Glyph, prose::render_prose},
     i18n::Strings,
@@ -20,43 +27,13 @@ use ui_host::{
     effect::{Effect, Owner},
     host::{Host, use_effect_owner, use_host_value},
 };
+use units::Say as _;
+use what_if::{Crashes, Timings};
 
 const BODY_ID: &str = "why-body";
 
 pub(crate) fn why_button_id(entry: u64) -> String {
     format!("why-{entry}")
-}
-
-/// What a path names.
-struct Resolved {
-    subjects: Vec<Subject>,
-    chosen: usize,
-    explanation: Rc<Explanation>,
-}
-
-/// A path from a URL may name a request or a row that does not exist. It is followed as far as possible.
-fn resolve(session: &Session, path: &ExplanationPath) -> Option<Resolved> {
-    let subjects = subjects(session, path.entry);
-    let chosen = path
-        .request
-        .filter(|index| *index < subjects.len())
-        .unwrap_or_else(|| main_subject(&subjects));
-    let mut explanation = explain(session, subjects.get(chosen)?);
-    for row in &path.causes {
-        let Some(cause) = explanation
-            .rows
-            .get(*row)
-            .and_then(|row| row.cause.as_ref())
-        else {
-            break;
-        };
-        explanation = explain(session, cause);
-    }
-    Some(Resolved {
-        subjects,
-        chosen,
-        explanation: Rc::new(explanation),
-    })
 }
 
 /// Renders nothing while no explanation is open.
@@ -81,9 +58,18 @@ struct Props {
 fn use_focus(path: &ExplanationPath) {
     let entry = use_mut_ref(|| 0);
     entry.replace(path.entry);
-    use_effect_with((path.entry, path.causes.len()), |_| {
-        browser::focus_by_id(BODY_ID);
-    });
+    let is_comparison = path.what_if.as_ref().is_some_and(WhatIf::is_comparison);
+    use_effect_with(
+        (
+            path.entry,
+            path.causes.len(),
+            is_comparison,
+            path.in_replay.clone(),
+        ),
+        |_| {
+            browser::focus_by_id(BODY_ID);
+        },
+    );
     use_effect_with((), move |()| {
         move || {
             if browser::element_exists(".why:focus-within") && !focus::last_input_was_touch() {
@@ -97,14 +83,22 @@ fn use_focus(path: &ExplanationPath) {
 /// the playground behind it the clicker would undo a command.
 #[hook]
 fn use_revealed_rows(host: &Host, path: &ExplanationPath, rows: usize) -> usize {
-    let (state, redraw) = (use_mut_ref(|| (path.clone(), 1)), use_force_update());
-    if state.borrow().0 != *path {
+    let own = path.clone().with_what_if(None);
+    let (state, redraw) = (use_mut_ref(|| (own.clone(), 1)), use_force_update());
+    if state.borrow().0 != own && !path.is_edit() {
         // The class has already seen an explanation to which the presenter returns.
-        let is_return = state.borrow().0.clone().parent().as_ref() == Some(path);
-        state.replace((path.clone(), if is_return { rows + 1 } else { 1 }));
+        let is_return = state.borrow().0.clone().parent().as_ref() == Some(&own);
+        state.replace((own.clone(), if is_return { rows + 1 } else { 1 }));
     }
+    if path.what_if.is_some() && !path.is_edit() {
+        state.borrow_mut().1 = rows + 1;
+    }
+    let is_revealing = path.what_if.is_none();
     let shared = state.clone();
     let perform = Callback::from(move |effect| {
+        if !is_revealing {
+            return;
+        }
         let shown = shared.borrow().1.min(rows + 1);
         shared.borrow_mut().1 = if effect == Effect::RevealRow(true) {
             (shown + 1).min(rows + 1)
@@ -114,7 +108,7 @@ fn use_revealed_rows(host: &Host, path: &ExplanationPath, rows: usize) -> usize 
         redraw.force_update();
     });
     use_effect_owner(host, Some(Owner::Explanation), perform);
-    let revealed = if browser::is_presenting() {
+    let revealed = if browser::is_presenting() && is_revealing {
         state.borrow().1
     } else {
         usize::MAX
@@ -131,6 +125,21 @@ fn use_revealed_rows(host: &Host, path: &ExplanationPath, rows: usize) -> usize 
     revealed
 }
 
+/// Renders the buttons that ask further questions about an explanation.
+fn render_questions(pane: &PanelProps, path: &ExplanationPath, offers: [bool; 2]) -> Html {
+    let strings = pane.words.what_if();
+    let questions = [
+        (WhatIf::Crashes, strings.crashes),
+        (WhatIf::Timings, strings.timings),
+    ];
+    let buttons = questions.into_iter().zip(offers).filter(|(_, is_offered)| *is_offered).map(|((question, text), _)| {
+        let is_pressed = path.what_if.as_ref() == Some(&question);
+        let next = path.clone().with_what_if((!is_pressed).then_some(question));
+        html! { <Button size={Size::Small} {is_pressed} onclick={pane.host.on_click(UiCommand::Explain(Some(next)))}>{ text }</Button> }
+    });
+    html! { if offers.contains(&true) { <div class="why__questions">{ for buttons }</div> } }
+}
+
 #[component]
 fn OpenPanel(
     Props {
@@ -140,29 +149,78 @@ fn OpenPanel(
     }: &Props,
 ) -> Html {
     let (host, words, strings) = (&pane.host, pane.words, pane.words.explanations());
-    let resolved = use_memo(path.clone(), |path| {
-        host.read(|session| resolve(session, path))
+    let own = Some(path.clone().with_what_if(None)).filter(|_| !path.is_edit());
+    let resolved = use_memo(own.clone(), |own| {
+        host.read(|session| resolve(session, own.as_ref()?))
     });
-    let rows = resolved.as_ref().as_ref().map_or(0, |found| {
+    let found = resolved.as_ref().as_ref();
+    let offers = use_memo(own.clone(), |_| {
+        let found = found.filter(|_| host.allows_what_if())?;
+        let has_timings = host.read(|session| Timings::applies_to(session, &found.subject));
+        Some([
+            Crashes::applies_to(&found.subject, &found.explanation),
+            has_timings,
+        ])
+    });
+    let offers = offers.unwrap_or_default();
+    let has_crashes = offers[0] && matches!(path.what_if, Some(WhatIf::Crashes | WhatIf::Crash(_)));
+    let has_timings =
+        offers[1] && matches!(path.what_if, Some(WhatIf::Timings | WhatIf::Timing(_)));
+    let crashes = use_task((own.clone(), has_crashes), String::new(), || {
+        found.filter(|_| has_crashes).map(|found| {
+            host.read(|session| Crashes::new(session, &found.subject, &found.explanation))
+        })
+    });
+    let timings = use_task((own, has_timings), String::new(), || {
+        found
+            .filter(|_| has_timings)
+            .map(|found| host.read(|session| Timings::new(session, &found.subject)))
+    });
+    let rows = found.map_or(0, |found| {
         shown_rows(&found.explanation, *shows_protocol).count()
     });
     let revealed = use_revealed_rows(host, path, rows);
     use_focus(path);
-    let on_cause = {
+    let source = match (&path.what_if, crashes.as_ref(), timings.as_ref()) {
+        (Some(WhatIf::Replaced(text)), ..) => Some(Source::Edit(text.clone().unwrap_or_default())),
+        (Some(WhatIf::Removed), ..) => Some(Source::Edit(String::new())),
+        (Some(WhatIf::Crash(index)), Some(Ok(crashes)), _) => {
+            Some(Source::Crash(crashes.clone(), *index))
+        }
+        (Some(WhatIf::Timing(seed)), _, Some(Ok(timings))) => {
+            Some(Source::Timing(timings.clone(), *seed))
+        }
+        _ => None,
+    };
+    if let Some(source) = source {
+        return html! { <ComparisonView pane={pane.clone()} path={path.clone()} {source} body_id={BODY_ID} shows_protocol={*shows_protocol} /> };
+    }
+    let open = |next: fn(ExplanationPath, usize) -> ExplanationPath| {
         let (host, path) = (host.clone(), path.clone());
-        Callback::from(move |row| {
-            host.dispatch(UiCommand::Explain(Some(path.clone().with_cause(row))));
+        Callback::from(move |index| {
+            host.dispatch(UiCommand::Explain(Some(next(path.clone(), index))))
         })
     };
+    let error = crashes
+        .as_ref()
+        .and_then(|task| task.as_ref().err())
+        .or(timings.as_ref().and_then(|task| task.as_ref().err()));
+    let (crashes, timings) = (
+        crashes.as_ref().and_then(|task| task.as_ref().ok()),
+        timings.as_ref().and_then(|task| task.as_ref().ok()),
+    );
+    let on_crash = open(|path, index| path.with_what_if(Some(WhatIf::Crash(index))));
+    let on_timing = open(|path, seed| path.with_what_if(Some(WhatIf::Timing(seed as u64))));
+    let column = crashes.map(|crashes| Rc::new(crash_column(&crashes.borrow(), words, &on_crash)));
     let button = |command: UiCommand, icon: Option<Glyph>, variant, text: &str| {
         html! { <Button size={Size::Small} {variant} {icon} onclick={host.on_click(command)}>{ text }</Button> }
     };
     html! {
         <section class="panel why" aria-label={strings.region} data-testid="why">
             <div class="panel__head">
-                if !path.causes.is_empty() { { button(UiCommand::LeaveExplanation, Some(Glyph::Left), Variant::Normal, strings.back) } }
+                if !path.causes.is_empty() { { button(UiCommand::Explain(path.clone().with_what_if(None).parent()), Some(Glyph::Left), Variant::Normal, strings.back) } }
                 <h2>if path.causes.is_empty() { { render_title(host, path.entry, words) } } else { <span class="unseen">{ strings.region }</span> }</h2>
-                if let Some(found) = resolved.as_ref().as_ref().filter(|found| found.subjects.len() > 1 && path.causes.is_empty()) {
+                if let Some(found) = found.filter(|found| found.subjects.len() > 1 && path.causes.is_empty()) {
                     { render_request_choice(host, path.entry, found, words) }
                 }
                 if revealed <= rows {
@@ -172,10 +230,14 @@ fn OpenPanel(
                 { button(UiCommand::Explain(None), None, Variant::Normal, strings.close) }
             </div>
             <div class="why__body" id={BODY_ID} tabindex="0" role="group" aria-label={strings.region}>
-                if let Some(found) = resolved.as_ref() {
-                    <Sequence explanation={found.explanation.clone()} {words} shows_protocol={*shows_protocol} {revealed} {on_cause} />
+                if let Some(error) = error { <p class="why__error" role="alert">{ render_prose(&error.say(words.language.speech())) }</p> }
+                if let Some(timings) = timings { { render_timings(&timings.borrow(), words, &on_timing) } }
+                if let Some(found) = found {
+                    <Sequence explanation={found.explanation.clone()} {words} shows_protocol={*shows_protocol} {revealed} on_cause={open(ExplanationPath::with_cause)} {column} />
                 }
+                if let Some(crashes) = crashes { { render_crash_notes(&crashes.borrow(), words) } }
             </div>
+            { render_questions(pane, path, offers) }
         </section>
     }
 }

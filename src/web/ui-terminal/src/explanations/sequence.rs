@@ -26,6 +26,19 @@ const LANE_WIDTH_MIN: f64 = 66.0;
 const LANE_WIDTH_MAX: f64 = 100.0;
 const TEXT_WIDTH_MIN: f64 = 270.0;
 
+/// The width of a [`Column`] beside the sentences, as in `style/what-if.css`.
+const COLUMN_WIDTH: f64 = 182.0;
+
+/// The answer to a further question about each step.
+#[derive(PartialEq)]
+pub struct Column {
+    /// Replaces the explanation's own answer.
+    pub answer: String,
+    pub heading: String,
+    /// Each cell, with the index of its row.
+    pub cells: Vec<(usize, Html)>,
+}
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     pub explanation: Rc<Explanation>,
@@ -38,6 +51,8 @@ pub struct Props {
     /// Opens the cause of the row with this index.
     #[prop_or_default]
     pub on_cause: Option<Callback<usize>>,
+    #[prop_or_default]
+    pub column: Option<Rc<Column>>,
 }
 
 /// Returns the rows that are drawn, each with its index.
@@ -157,6 +172,9 @@ impl RowWriter<'_> {
                             }
                         </span>
                     </p>
+                    if let Some(column) = &props.column {
+                        <div class="sequence__column">{ for column.cells.iter().filter(|cell| cell.0 == index).map(|cell| cell.1.clone()) }</div>
+                    }
                 </div>
             </li>
         }
@@ -203,10 +221,11 @@ pub fn Sequence(props: &Props) -> Html {
     let (size, scale) = use_picture_size(&root, DEFAULT_SIZE);
     let lanes = &Lanes::new(explanation, props.words);
     let count = lanes.len() as f64;
-    let is_stacked = size.w < count * LANE_WIDTH_MIN + TEXT_WIDTH_MIN;
+    let room = size.w - props.column.as_ref().map_or(0.0, |_| COLUMN_WIDTH);
+    let is_stacked = room < count * LANE_WIDTH_MIN + TEXT_WIDTH_MIN;
     let width = match is_stacked {
         true => size.w,
-        false => (size.w * 0.44).clamp(count * LANE_WIDTH_MIN, count * LANE_WIDTH_MAX),
+        false => (room * 0.44).clamp(count * LANE_WIDTH_MIN, count * LANE_WIDTH_MAX),
     };
     let speech = props.words.language.speech();
     let canvas = Canvas {
@@ -227,9 +246,14 @@ pub fn Sequence(props: &Props) -> Html {
         terms: Terms::new(strings),
         start,
     };
-    let answer = writer.terms.render(&explanation.answer.say(speech));
+    let answer = props.column.as_ref().map_or_else(
+        || explanation.answer.say(speech),
+        |column| column.answer.clone(),
+    );
+    let answer = writer.terms.render(&answer);
     let advice = explanation
         .advice
+        .filter(|_| props.column.is_none())
         .map(|advice| writer.terms.render(&advice.say(speech)));
     let (mut rows, mut earlier) = (Vec::new(), None);
     for shown in shown_rows(explanation, props.shows_protocol) {
@@ -246,10 +270,11 @@ pub fn Sequence(props: &Props) -> Html {
             if !rows.is_empty() {
                 <div class="sequence__names" aria-hidden="true">
                     <div class="sequence__lanes">{ lanes.render_names() }{ canvas.render_spacer() }</div>
+                    if let Some(column) = props.column.as_ref().filter(|_| !is_stacked) { <b class="sequence__column">{ &column.heading }</b> }
                 </div>
                 <ol>{ for rows }</ol>
             }
-            if let Some(took) = explanation.took.filter(|_| !is_answer_hidden) {
+            if let Some(took) = explanation.took.filter(|_| !is_answer_hidden && props.column.is_none()) {
                 <p class="sequence__note">{ (strings.took)(&took.say(speech)) }</p>
             }
             { for define_fates(props).into_iter().map(|note| html! { <p class="sequence__note">{ note }</p> }) }

@@ -7,6 +7,7 @@ pub mod paste;
 pub mod program;
 pub mod requests;
 pub mod terminal;
+pub mod what_if;
 
 ui_base::sections! {
     pub trait TerminalStrings;
@@ -21,4 +22,5 @@ ui_base::sections! {
     /// Strings for the Request tab.
     requests: Requests,
     terminal: Terminal,
+    what_if: WhatIf,
 }

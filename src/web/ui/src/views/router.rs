@@ -63,7 +63,8 @@ fn is_only_explanation_different(host: &Host) -> bool {
     let is_same_session = |entry: history::Entry| {
         entry.mode == host.mode() && entry.session_key == host.session_key()
     };
-    route.explanation().as_ref() != host.ui().explanation()
+    route.explanation().map(|path| path.to_string())
+        != host.ui().explanation().map(ToString::to_string)
         && history::current_entry().is_some_and(is_same_session)
         && (route.has_session() || route.screen() == screens::current(host))
 }
@@ -76,8 +77,7 @@ fn use_explanation_in_url(host: &Host) {
     use_effect_with(path, move |path| {
         let (route, earlier) = (Route::current(), written.replace(path.clone()));
         if earlier != *path && route.explanation() != *path && !browser::is_in_iframe() {
-            let depth =
-                |path: &Option<ExplanationPath>| path.as_ref().map(|path| path.causes.len());
+            let depth = |path: &Option<ExplanationPath>| path.as_ref().map(ExplanationPath::depth);
             let route = route.with_explanation(path.as_ref());
             history::write(
                 &route,

@@ -7,8 +7,9 @@ use yew::prelude::*;
 use super::{
     Change, Usage,
     chips::color_name,
-    output::{render_output, render_repeat_button},
-    why_button::{Why, WhyButton},
+    output::{has_room_for_buttons, render_output, render_repeat_button},
+    what_if_editor::{Editable, WhatIfEditor},
+    why_button::{WhatIfButton, Why, WhyButton},
 };
 use crate::{
     i18n::TerminalStrings as _,
@@ -29,7 +30,7 @@ use ui_base::{
     components::{Button, Size},
     drawing::{formatting::format_minutes_seconds, icon::Glyph, prose::render_prose},
     i18n::Strings,
-    platform::focus,
+    platform::{browser, focus},
 };
 use ui_host::{
     follow::SharedSelection,
@@ -75,6 +76,8 @@ pub(super) struct Props {
     pub is_tab_stop: bool,
     /// The state of the entry's *Why?* button, if it has one.
     pub why: Option<Why>,
+    /// Set if the entry has *What if…*.
+    pub editable: Option<Editable>,
 }
 
 /// Returns the key of a row. Row 0 is the command or the sentence, and the output follows.
@@ -147,12 +150,13 @@ fn render_event(props: &Props) -> Html {
     html! {
         <div class="entry" data-entry="event" data-explained={is_explained(props)} data-tone={tone} data-later={entry.is_later.then_some("true")} aria-live={(!is_live).then_some("off")}>
             <p class="entry__event" data-found={find.1.is_some().then_some("here")}>
-                <span>{ text }if times > 1 { { " " }<b>{ (words.console().repeat)(1, times) }</b> }{ render_why_button(props, true) }</span>
+                <span>{ text }if times > 1 { { " " }<b>{ (words.console().repeat)(1, times) }</b> }{ render_why_button(props, true).or_else(|| render_what_if_button(props)) }</span>
                 <span class="entry__margin">
                     if let Some(revision) = entry.revision { <b>{ revision_label(revision) }</b>{ " · " } }
                     { format_minutes_seconds(entry.at.stamp.time) }
                 </span>
             </p>
+            { render_editor(props) }
         </div>
     }
 }
@@ -244,10 +248,12 @@ fn render_command(props: &Props, output: &CommandOutput, diff: Option<ReleaseDif
     html! {
         <>
             <div class="entry" data-entry={if output.is_start { "command" } else { "output" }} data-client={kind.map(color_name)}
-                data-later={entry.is_later.then_some("true")} data-open={props.is_open.then_some("true")} data-explained={is_explained(props)} aria-live={(!is_live).then_some("off")}>
+                data-later={entry.is_later.then_some("true")} data-open={props.is_open.then_some("true")} data-explained={is_explained(props)} aria-live={(!is_live).then_some("off")}
+                onclick={has_actions.then(|| toggle_actions_on_click(props))}>
                 { label.unwrap_or_default() }
                 if !is_stop && output.renewals == 0 { { render_output(props, output, margin, other_output, why_button) } } else { { why_button } }
                 if has_actions { { render_actions(props, output) } }
+                { render_editor(props) }
             </div>
             // Inside the entry, a screen reader would read it out with the command.
             if let Some(shell) = &props.running_shell {
@@ -255,6 +261,25 @@ fn render_command(props: &Props, output: &CommandOutput, diff: Option<ReleaseDif
             }
         </>
     }
+}
+
+/// A click on a command shows its actions, unless it selects text or hits a control.
+fn toggle_actions_on_click(props: &Props) -> Callback<MouseEvent> {
+    let id = props.entry.id;
+    let on_change = props.shared.on_change.clone();
+    Callback::from(move |event: MouseEvent| {
+        let is_within = |selector| {
+            focus::target_element(event.target())
+                .and_then(|target| focus::closest(&target, selector))
+                .is_some()
+        };
+        if is_within(".row[data-kind=command]")
+            && !is_within("button, a")
+            && !browser::has_text_selection()
+        {
+            on_change.emit(Change::ToggleActions(id));
+        }
+    })
 }
 
 fn is_explained(props: &Props) -> Option<&'static str> {
@@ -269,8 +294,34 @@ fn render_why_button(props: &Props, is_prominent: bool) -> Option<Html> {
         other => props.words.language.sentence_of(other),
     };
     let is_quiet = !is_prominent && !why.is_latest;
+    Some(html! {
+        <span class="entry__questions">
+            { render_what_if_button(props) }
+            <WhyButton host={props.host.clone()} words={props.words} {entry} {why} {is_quiet} {about} />
+        </span>
+    })
+}
+
+/// On an earlier entry with room for it, the button appears when the user points at the entry. It is always
+/// among a command's actions.
+fn render_what_if_button(props: &Props) -> Option<Html> {
+    let editable = props.editable.filter(|editable| {
+        editable.is_latest || editable.is_open || has_room_for_buttons(&props.entry)
+    })?;
+    let next = (!editable.is_open).then_some(editable.command);
+    Some(html! {
+        <WhatIfButton words={props.words} {editable} onclick={props.shared.on_change.reform(move |_| Change::Edit(next))} />
+    })
+}
+
+fn render_editor(props: &Props) -> Option<Html> {
+    let entry = props
+        .editable
+        .filter(|editable| editable.is_open && editable.command == props.entry.id)?
+        .command;
+    let on_close = props.shared.on_change.reform(|()| Change::Edit(None));
     Some(
-        html! { <WhyButton host={props.host.clone()} words={props.words} {entry} {why} {is_quiet} {about} /> },
+        html! { <WhatIfEditor host={props.host.clone()} words={props.words} {entry} {on_close} /> },
     )
 }
 
@@ -286,6 +337,9 @@ fn render_actions(props: &Props, output: &CommandOutput) -> Html {
     };
     html! {
         <div class="entry__actions" aria-live="off">
+            if props.editable.is_some() {
+                <Button size={Size::Small} onclick={props.shared.on_change.reform(move |_| Change::Edit(Some(id)))}>{ props.words.what_if().ask }</Button>
+            }
             <Button size={Size::Small} icon={Glyph::Replay} onclick={on_click(Host::replay_from_entry)}>{ strings.replay }</Button>
             if host.can_undo_from_entry(id) {
                 <Button size={Size::Small} icon={Glyph::Undo} onclick={on_click(|host, id| _ = host.undo_from_entry(id))}>

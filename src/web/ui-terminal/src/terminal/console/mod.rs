@@ -17,6 +17,7 @@ mod shells;
 mod tests;
 mod transcript;
 mod view;
+mod what_if_editor;
 mod why_button;
 
 pub use clients::LessonClient;
@@ -162,7 +163,10 @@ fn share(
 ) -> Shared {
     let (memory, scroll, change) = (memory.clone(), scroll.clone(), change.clone());
     let on_change = Callback::from(move |next| {
-        if matches!(next, Change::ToggleExpanded(_) | Change::ShowEarlier) {
+        if matches!(
+            next,
+            Change::ToggleExpanded(_) | Change::ShowEarlier | Change::Edit(Some(_))
+        ) {
             scroll.stop_following();
         }
         change.emit(next);
@@ -231,6 +235,7 @@ pub fn Console(props: &Props) -> Html {
         clients,
         shows_later: !scope.is_guided,
         offers_why,
+        offers_what_if: !usage.is_guided() && host.allows_what_if(),
         find: (term, found),
         local_lines: scope.local_lines(),
         introduction: props

@@ -11,7 +11,7 @@ use crate::{
     terminal::{lines::KeyedLine, row::is_table_line, rows::EntryRows},
 };
 use session::{
-    model::{CommandOutput, OutputRow},
+    model::{CommandOutput, ConsoleEntry, EntryContent, OutputRow},
     view::Line,
 };
 use ui_base::{
@@ -23,6 +23,16 @@ use ui_base::{
 const SINGLE_ROWS_MAX: usize = 300;
 /// A longer row would be truncated.
 const BLOCK_BYTES_MAX: usize = 900;
+
+/// A longer line would wrap beside both *What if…* and *Why?*.
+const SHORT_LINE_CHARS_MAX: usize = 26;
+
+pub(super) fn has_room_for_buttons(entry: &ConsoleEntry) -> bool {
+    let EntryContent::Output(output) = &entry.content else {
+        return true;
+    };
+    !matches!(output.rows.last(), Some(OutputRow::Line(line)) if line.text.chars().count() > SHORT_LINE_CHARS_MAX)
+}
 
 /// Adds a line to `rows`. If `joins`, it becomes part of the last row where that has room.
 fn push_line(rows: &mut Vec<KeyedLine>, (key, line): (String, &Line), joins: bool) {
@@ -101,7 +111,13 @@ pub(super) fn render_output(
     }
     let last = rows.len() - 1;
     // The button would make a command wrap, and scroll out of view beside a table.
-    if let Some(button) = why_button.take_if(|_| last > 0 && !is_table_line(&rows[last].1)) {
+    let has_both = props
+        .editable
+        .is_some_and(|editable| editable.is_latest || editable.is_open);
+    let fits = last > 0
+        && !is_table_line(&rows[last].1)
+        && (!has_both || has_room_for_buttons(&props.entry));
+    if let Some(button) = why_button.take_if(|_| fits) {
         add_to_margin(&mut margins, last, button);
     }
     if props.is_expanded {

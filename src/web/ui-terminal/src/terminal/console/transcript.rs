@@ -9,6 +9,7 @@ use super::{
     clients::Clients,
     entry::{Entry, Shared, row_key},
     footer::render_playhead,
+    what_if_editor::Editable,
     why_button::Why,
 };
 use crate::{i18n::TerminalStrings as _, terminal::row::Row};
@@ -47,6 +48,7 @@ pub(super) struct TranscriptView<'a> {
     pub shows_later: bool,
     /// Whether entries have a *Why?* button.
     pub offers_why: bool,
+    pub offers_what_if: bool,
     pub local_lines: Vec<LocalLine>,
     pub introduction: Option<&'a (Micros, Html)>,
     /// Whether the entries were already there, so that screen readers should not announce them.
@@ -116,7 +118,7 @@ fn move_focus_with_arrows(event: KeyboardEvent) {
     };
     if browser::focus_adjacent(
         &event,
-        "button.entry__margin, .entry__why, button.tag[data-line]",
+        "button.entry__margin, .entry__what-if, .entry__why, button.tag[data-line]",
         back,
     ) {
         event.prevent_default();
@@ -186,9 +188,21 @@ impl TranscriptView<'_> {
                 is_latest: latest_why.is_some_and(|latest| latest.id == entry.id),
                 is_open: explained == Some(entry.id),
             });
+            let command = (self.offers_what_if
+                && (is_command(entry) || matches!(entry.content, EntryContent::Fault(_))))
+            .then(|| {
+                self.pane
+                    .host
+                    .read(|session| session.editable_entry(entry.id))
+            });
+            let editable = command.flatten().map(|command| Editable {
+                command,
+                is_latest: tab_stop.is_none_or(|stop| stop.id <= command),
+                is_open: self.view.edited_entry == Some(command),
+            });
             rows.push(self.render_entry(
                 entry,
-                why,
+                (why, editable),
                 is_announced,
                 tab_stop.is_some_and(|stop| stop.id == entry.id),
             ));
@@ -215,7 +229,7 @@ impl TranscriptView<'_> {
     fn render_entry(
         &self,
         entry: &ConsoleEntry,
-        why: Option<Why>,
+        (why, editable): (Option<Why>, Option<Editable>),
         is_announced: bool,
         is_tab_stop: bool,
     ) -> Html {
@@ -239,7 +253,7 @@ impl TranscriptView<'_> {
                 client={output.and_then(|output| self.clients.label(&output.shell))}
                 follow={(self.shared.usage == Usage::Workbench).then(|| self.pane.follow.clone())}
                 job={job.map(|(job, name)| (job.kind.clone(), name.clone()))} running_shell={shell.cloned()} find={(self.find.0.clone(), found)}
-                is_expanded={self.view.expanded.contains(&entry.id)} is_open={self.view.open_entry == Some(entry.id)} {is_announced} {is_tab_stop} {why} />
+                is_expanded={self.view.expanded.contains(&entry.id)} is_open={self.view.open_entry == Some(entry.id)} {is_announced} {is_tab_stop} {why} {editable} />
         }
     }
 

@@ -27,6 +27,8 @@ pub(super) struct View {
     pub expanded: Vec<u64>,
     /// The ID of the entry whose actions are open.
     pub open_entry: Option<u64>,
+    /// The ID of the entry whose command the user is changing.
+    pub edited_entry: Option<u64>,
     pub is_searching: bool,
 }
 
@@ -37,6 +39,7 @@ pub(super) enum Change {
     ShowAlone(String),
     ToggleExpanded(u64),
     ToggleActions(u64),
+    Edit(Option<u64>),
     Search(bool),
     /// The user has run a command, or has moved in time.
     ShowLatest,
@@ -58,8 +61,11 @@ impl Reducible for View {
             Change::ToggleActions(id) => {
                 next.open_entry = Some(id).filter(|_| next.open_entry != Some(id));
             }
+            Change::Edit(id) => (next.edited_entry, next.open_entry) = (id, None),
             Change::Search(is_on) => next.is_searching = is_on,
-            Change::ShowLatest => (next.earlier_pages, next.open_entry) = (0, None),
+            Change::ShowLatest => {
+                (next.earlier_pages, next.open_entry, next.edited_entry) = (0, None, None)
+            }
         }
         Rc::new(next)
     }

@@ -1,8 +1,9 @@
-//! The button that opens a console entry's explanation.
+//! The buttons with which the user asks a console entry *Why?* and *What if…*.
 
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
+use super::what_if_editor::Editable;
 use crate::{explanations::why_button_id, i18n::TerminalStrings as _};
 use ui_base::{
     command::{ExplanationPath, UiCommand},
@@ -31,6 +32,17 @@ pub(super) struct Props {
     pub about: Option<String>,
 }
 
+#[hook]
+fn use_is_new() -> bool {
+    let is_new = use_state(|| true);
+    let setter = is_new.setter();
+    use_effect_with((), move |()| {
+        let timer = Timeout::new(ANNOUNCEMENT_MS, move || setter.set(false));
+        move || drop(timer)
+    });
+    *is_new
+}
+
 #[component]
 pub(super) fn WhyButton(
     Props {
@@ -42,19 +54,38 @@ pub(super) fn WhyButton(
         about,
     }: &Props,
 ) -> Html {
-    let is_new = use_state(|| true);
-    let setter = is_new.setter();
-    use_effect_with((), move |()| {
-        let timer = Timeout::new(ANNOUNCEMENT_MS, move || setter.set(false));
-        move || drop(timer)
-    });
+    let is_new = use_is_new();
     let onclick = host.0.on_click(UiCommand::Explain(
         (!why.is_open).then(|| ExplanationPath::of_entry(*entry)),
     ));
     html! {
         <button type="button" class="entry__why" id={why_button_id(*entry)} data-quiet={is_quiet.then_some("true")} aria-hidden={is_new.then_some("true")}
-            aria-live="off" aria-expanded={why.is_open.to_string()} aria-description={about.clone()} tabindex={if why.is_latest && !*is_new { "0" } else { "-1" }} {onclick}>
+            aria-live="off" aria-expanded={why.is_open.to_string()} aria-description={about.clone()} tabindex={if why.is_latest && !is_new { "0" } else { "-1" }} {onclick}>
             { words.explanations().why }
+        </button>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct WhatIfProps {
+    pub words: &'static Strings,
+    pub editable: Editable,
+    pub onclick: Callback<MouseEvent>,
+}
+
+#[component]
+pub(super) fn WhatIfButton(
+    WhatIfProps {
+        words,
+        editable,
+        onclick,
+    }: &WhatIfProps,
+) -> Html {
+    let is_new = use_is_new();
+    html! {
+        <button type="button" class="entry__what-if" data-quiet={(!editable.is_latest && !editable.is_open).then_some("true")} aria-hidden={is_new.then_some("true")}
+            aria-live="off" aria-expanded={editable.is_open.to_string()} tabindex={if editable.is_latest && !is_new { "0" } else { "-1" }} {onclick}>
+            { words.what_if().ask }
         </button>
     }
 }

@@ -21,7 +21,7 @@ use playground_logic::upcoming::Upcoming;
 use session::{PaneData, view::Health};
 use ui_base::{
     command::{PhonePicture, UiCommand},
-    components::{Button, Segmented, Size, Variant},
+    components::{Button, Field, Segmented, Size, Variant},
     drawing::icon::Glyph,
     platform::route::Mode,
 };
@@ -184,26 +184,31 @@ fn render_ways_back(pane: &PanelProps) -> Html {
     }
 }
 
-/// Renders the button that leads to the history that a command in the past has replaced.
+/// Renders the list of timelines, if a command in the past or a kept comparison has added one.
 fn render_timeline_switch(pane: &PanelProps) -> Option<Html> {
     let (host, strings) = (pane.host.clone(), pane.words.player());
-    let (label, previous) = host.read(|session| {
-        let count = session.branch_names().len();
-        let index = session
-            .branch_names()
-            .position(|name| name == session.branch_name())
-            .filter(|_| count > 1)?;
-        Some((
-            (strings.switch_timeline)(index + 1, count),
-            session
-                .branch_names()
-                .nth((index + count - 1) % count)?
-                .to_owned(),
-        ))
+    let (names, current) = host.read(|session| {
+        let names: Vec<String> = session.branch_names().map(str::to_owned).collect();
+        (names.len() > 1).then(|| (names, session.branch_name().to_owned()))
     })?;
+    let onchange = move |event: Event| {
+        host.switch_branch(
+            &event
+                .target_unchecked_into::<web_sys::HtmlSelectElement>()
+                .value(),
+        )
+    };
+    let option = |(index, name): (usize, &String)| {
+        let label = if index == 0 && name == "main" {
+            strings.first_timeline
+        } else {
+            name
+        };
+        html! { <option value={name.clone()} selected={*name == current}>{ label }</option> }
+    };
     Some(html! {
         <span class="time-bar__switch">
-            <Button variant={Variant::Quiet} title={strings.later_is_kept} onclick={move |_| host.switch_branch(&previous)}>{ label }</Button>
+            <Field><select key={names.len()} aria-label={strings.timeline_choice} title={strings.later_is_kept} {onchange}>{ for names.iter().enumerate().map(option) }</select></Field>
         </span>
     })
 }

@@ -1,0 +1,171 @@
+//! Replays one change, and shows it beside the original. The session changes only if the user keeps it.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::{
+    differences::Differences,
+    keys::render_keys,
+    resolve::resolve,
+    sequence::Sequence,
+    slices::{Running, use_task},
+};
+use crate::i18n::TerminalStrings as _;
+use session::RebaseError;
+use ui_base::{
+    command::{ExplanationPath, UiCommand},
+    components::{Button, Size},
+    drawing::{icon::Glyph, prose::render_prose},
+    platform::focus,
+};
+use ui_host::PanelProps;
+use units::Say as _;
+use what_if::{Crashes, Replay, Timings};
+
+/// The number of characters of a change that its branch's name has.
+const NAME_CHARS_MAX: usize = 60;
+
+#[derive(Clone, PartialEq)]
+pub(super) enum Source {
+    /// The new text of the path's entry.
+    Edit(String),
+    Crash(Running<Crashes>, usize),
+    Timing(Running<Timings>, u64),
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub pane: PanelProps,
+    pub path: ExplanationPath,
+    pub source: Source,
+    pub body_id: &'static str,
+    pub shows_protocol: bool,
+}
+
+fn render_keep_button(
+    pane: &PanelProps,
+    replay: &Running<Replay>,
+    on_error: Callback<String>,
+) -> Html {
+    let (host, replay, words) = (pane.host.clone(), replay.clone(), pane.words);
+    let onclick = move |_| {
+        let (replay, speech) = (replay.borrow(), words.language.speech());
+        let name: String = replay
+            .change()
+            .say(speech)
+            .chars()
+            .filter(|character| *character != '`')
+            .take(NAME_CHARS_MAX)
+            .collect();
+        match host.keep_replay(replay.session(), &name) {
+            Ok(()) => focus::focus_prompt(),
+            Err(refusal) => on_error.emit(refusal.say(speech)),
+        }
+    };
+    html! { <Button size={Size::Small} title={words.what_if().keep_help} {onclick}>{ words.what_if().keep }</Button> }
+}
+
+#[component]
+pub(super) fn ComparisonView(
+    Props {
+        pane,
+        path,
+        source,
+        body_id,
+        shows_protocol,
+    }: &Props,
+) -> Html {
+    let (host, words, strings, speech) = (
+        &pane.host,
+        pane.words,
+        pane.words.what_if(),
+        pane.words.language.speech(),
+    );
+    let new_commands = match source {
+        Source::Edit(text) => text.clone(),
+        _ => String::new(),
+    };
+    let key = (path.entry, source.clone());
+    let task = use_task(key.clone(), new_commands, || {
+        Some(host.read(|session| {
+            match source {
+                Source::Edit(text) => Replay::of_edit(session, path.entry, text),
+                Source::Crash(crashes, index) => crashes
+                    .borrow()
+                    .replay(session, *index)
+                    .ok_or(RebaseError::NotEditable),
+                Source::Timing(timings, seed) => Ok(timings.borrow().replay(session, *seed)),
+            }
+        }))
+    });
+    let (running, keep_error) = (
+        task.as_ref().and_then(|task| task.as_ref().ok()),
+        use_state(String::new),
+    );
+    let replay = running.map(|replay| replay.borrow());
+    let finished = replay
+        .as_ref()
+        .filter(|replay| replay.comparison().is_some());
+    let key = (key, finished.is_some());
+    let comparison = use_memo(key.clone(), |_| {
+        finished?.comparison().cloned().map(Rc::new)
+    });
+    let explained = use_memo((key, path.in_replay.clone()), |(_, inner)| {
+        let focus = || {
+            finished?.focus().map(|(entry, request)| ExplanationPath {
+                request: Some(request),
+                ..ExplanationPath::of_entry(entry)
+            })
+        };
+        let inner = inner.as_deref().cloned().or_else(focus)?;
+        Some((resolve(finished?.session(), &inner)?.explanation, inner))
+    });
+    let open = {
+        let (host, path) = (host.clone(), path.clone());
+        Callback::from(move |inner| {
+            host.dispatch(UiCommand::Explain(Some(
+                path.clone().with_replay_explanation(Some(inner)),
+            )))
+        })
+    };
+    let error = task
+        .as_ref()
+        .and_then(|task| task.as_ref().err())
+        .map_or_else(|| (*keep_error).clone(), |error| error.say(speech));
+    let title = replay.as_ref().map_or_else(
+        || strings.region.to_owned(),
+        |replay| (strings.title)(&replay.change().say(speech)),
+    );
+    let is_in_progress = replay.is_some() && finished.is_none();
+    html! {
+        <section class="panel why comparison" aria-label={strings.region} data-testid="comparison" aria-busy={is_in_progress.to_string()}>
+            <div class="panel__head">
+                <Button size={Size::Small} icon={Glyph::Left} onclick={host.on_click(UiCommand::LeaveExplanation)}>
+                    { if is_in_progress { strings.cancel } else { words.explanations().back } }
+                </Button>
+                <h2>{ render_prose(&title) }</h2>
+                if let Some(replay) = running.filter(|_| finished.is_some()) {
+                    { render_keep_button(pane, replay, { let error = keep_error.setter(); Callback::from(move |text| error.set(text)) }) }
+                }
+            </div>
+            <div class="why__body" id={*body_id} tabindex="0" role="group" aria-label={strings.region}>
+                if !error.is_empty() { <p class="why__error" role="alert">{ render_prose(&error) }</p> }
+                if let Some(replay) = replay.as_ref().filter(|_| is_in_progress) {
+                    <label class="comparison__progress">{ strings.replaying }<progress max="100" value={replay.percent().to_string()} /></label>
+                }
+                if let Some((explanation, inner)) = explained.as_ref().clone() {
+                    <Sequence {explanation} {words} shows_protocol={*shows_protocol} on_cause={open.reform(move |row| inner.clone().with_cause(row))} />
+                }
+                if let Some(comparison) = comparison.as_ref().clone().filter(|_| path.in_replay.is_none()) {
+                    <div class="comparison__result">
+                        <h3>for effect in &comparison.effects { <span>{ render_prose(&effect.say(speech)) }{ " " }</span> }</h3>
+                        if let Some(table) = &comparison.keys { { render_keys(table, words) } }
+                        <Differences {comparison} {words} on_explain={open.reform(ExplanationPath::of_entry)} />
+                        <p class="sequence__note">{ strings.chance_note }</p>
+                    </div>
+                }
+            </div>
+        </section>
+    }
+}

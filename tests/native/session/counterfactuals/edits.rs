@@ -1,0 +1,305 @@
+//! What an edit does to the later inputs, and how the result is compared.
+
+use etcdscope::session::{ExternalAction, Rebase, RebaseError};
+use what_if::suggestions;
+
+use super::*;
+
+fn service() -> Session {
+    played(
+        "",
+        &[
+            ("watch /svc --prefix", 500),
+            ("lease grant 10", 500),
+            ("put /svc/a 1 --lease=$LEASE", 12_000),
+            ("get /svc/a", 500),
+        ],
+    )
+}
+
+#[test]
+fn a_key_without_its_lease_survives() {
+    let replay = edited(&service(), "put /svc/a", "put /svc/a 1");
+    assert_eq!(
+        summary(&replay),
+        [
+            "`get /svc/a` now prints `/svc/a`.",
+            "In the end, `/svc/a` exists, with the value `1`.",
+            "put /svc/a 1 --lease=$LEASE | OK => put /svc/a 1 | OK (your change)",
+            "Lease A expired, so etcd deleted `/svc/a`. => Lease A expired. It had no keys.",
+            "get /svc/a => get /svc/a | /svc/a | 1",
+            "watch /svc --prefix | PUT | /svc/a | 1 | DELETE | /svc/a |  => watch /svc --prefix | PUT | /svc/a | 1",
+        ]
+    );
+    assert_eq!(replay.change().to_string(), "without `--lease=$LEASE`");
+    let table = replay
+        .comparison()
+        .and_then(|found| found.keys.clone())
+        .expect("the stores differ");
+    let columns = |stretches: &[what_if::Stretch]| {
+        stretches
+            .iter()
+            .map(|one| (one.columns, one.value.is_some(), one.lease.clone()))
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(
+        columns(&table.keys[0].old),
+        [(1, true, Some("A".to_owned())), (1, false, None)]
+    );
+    assert_eq!(columns(&table.keys[0].new), [(2, true, None)]);
+}
+
+#[test]
+fn without_a_failover_a_lease_expires_earlier() {
+    let session = played(
+        "",
+        &[
+            ("lease grant 10", 100),
+            ("put a 1 --lease=$LEASE", 6_000),
+            ("sim kill infra1", 16_000),
+        ],
+    );
+    let replay = edited(&session, "sim kill", "");
+    let lines = summary(&replay);
+    assert!(
+        lines[0].starts_with("Lease A expires 8") && lines[0].ends_with("s earlier."),
+        "{lines:#?}"
+    );
+    assert_eq!(replay.change().to_string(), "without `sim kill infra1`");
+    assert_eq!(replay.comparison().map(|found| &found.keys), Some(&None));
+}
+
+#[test]
+fn a_typed_lease_id_follows_its_grant() {
+    let mut session = played("", &[("put first 1", 100), ("lease grant 60", 100)]);
+    let id = session
+        .console_text()
+        .split_whitespace()
+        .find(|word| word.len() == 16)
+        .expect("a lease was granted")
+        .to_owned();
+    enter(&mut session, &format!("put a 1 --lease={id}"), 100);
+    let replay = edited(&session, "put first", "");
+    assert!(
+        !replay.session().console_text().contains(&id),
+        "the ID has changed"
+    );
+    assert_eq!(
+        summary(&replay)[1..],
+        ["put first 1 | OK => - (your change)"]
+    );
+    let without_grant = summary(&edited(&session, "lease grant", ""));
+    assert!(
+        without_grant
+            .last()
+            .is_some_and(|line| line.ends_with("(skipped: its lease or member was not created)")),
+        "{without_grant:#?}"
+    );
+}
+
+#[test]
+fn a_typed_member_id_follows_its_member_add() {
+    let mut session = played(
+        "",
+        &[
+            ("sleep 1", 7_000),
+            (
+                "member add new --learner --peer-urls=http://127.0.0.1:42380",
+                500,
+            ),
+        ],
+    );
+    let text = session.console_text();
+    let id = text
+        .split("Member ")
+        .nth(1)
+        .and_then(|rest| rest.split_whitespace().next())
+        .expect("a member was added");
+    enter(&mut session, &format!("member remove {id}"), 500);
+    let text = edited(&session, "sleep 1", "sleep 20")
+        .session()
+        .console_text();
+    assert!(
+        !text.contains(id) && text.contains("removed from cluster"),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_command_that_had_finished_is_waited_for() {
+    let session = played("", &[("sleep 1 && put a 1", 1_500), ("get a", 100)]);
+    let lines = summary(&edited(&session, "sleep 1", "sleep 30 && put a 1"));
+    assert_eq!(
+        lines,
+        [
+            "No other reply changes, and in the end every key has the same value.",
+            "sleep 1 && put a 1 | OK => sleep 30 && put a 1 | OK (your change)"
+        ]
+    );
+}
+
+#[test]
+fn a_removed_job_takes_its_interrupt_along() {
+    let mut session = played("", &[("watch a", 100), ("put a 1", 100)]);
+    assert_eq!(
+        session.apply_input(Input::Interrupt {
+            shell: SHELL.to_owned()
+        }),
+        Ok(())
+    );
+    enter(&mut session, "get a", 100);
+    let replay = edited(&session, "watch a", "");
+    assert!(
+        !replay
+            .session()
+            .inputs()
+            .any(|input| matches!(input, Input::Interrupt { .. }))
+    );
+    assert_eq!(summary(&replay).len(), 2, "{:#?}", summary(&replay));
+}
+
+#[test]
+fn later_commands_pass_a_command_that_no_longer_ends() {
+    let session = played("", &[("get a", 100), ("put a 1", 100)]);
+    assert_eq!(
+        summary(&edited(&session, "get a", "watch a"))
+            .last()
+            .map(String::as_str),
+        Some("get a => watch a | PUT | a | 1 (your change)")
+    );
+}
+
+#[test]
+fn a_fault_that_no_longer_applies_is_skipped() {
+    let session = played("", &[("sim kill infra3", 100), ("sim kill infra2", 100)]);
+    let lines = summary(&edited(&session, "sim kill infra3", "sim kill infra2"));
+    assert!(
+        lines
+            .iter()
+            .any(|line| line.starts_with("sim kill infra2 => - (skipped: infra2 is")),
+        "{lines:#?}"
+    );
+}
+
+#[test]
+fn one_command_of_a_paste_is_edited_alone() {
+    let session = played("", &[("put a 1\nput b 2\nget b", 500)]);
+    assert_eq!(
+        session
+            .editable_text(entry_with(&session, "put b"))
+            .as_deref(),
+        Some("put b 2")
+    );
+    assert_eq!(
+        summary(&edited(&session, "put b", ""))[2..],
+        ["put b 2 | OK => - (your change)", "get b | b | 2 => get b"]
+    );
+}
+
+#[test]
+fn a_here_document_is_edited_as_a_whole() {
+    let mut session = cluster("");
+    for line in ["put a <<EOF", "old", "EOF"] {
+        submit(&mut session, SHELL, line);
+        session.advance(Micros::from_ms(100));
+    }
+    assert_eq!(
+        session
+            .editable_text(entry_with(&session, "put a"))
+            .as_deref()
+            .map(str::trim),
+        Some("put a <<EOF\nold\nEOF")
+    );
+    assert_eq!(
+        summary(&edited(&session, "put a", "put a <<EOF\nnew\nEOF"))[0],
+        "In the end, `a` is `new\\n` instead of `old\\n`."
+    );
+}
+
+#[test]
+fn another_winner_is_chance_only_if_the_first_could_win() {
+    let other_winner = |session: &Session, command, text: &str| {
+        summary(&edited(session, command, text))
+            .into_iter()
+            .find(|line| line.matches("is the leader").count() == 2)
+    };
+    let mut session = played("", &[("sleep 0.1", 200), ("sim kill infra1", 5_000)]);
+    let (winner, loser) = if session.world().leader() == Some(1) {
+        ("infra2", "infra3")
+    } else {
+        ("infra3", "infra2")
+    };
+    let behind =
+        format!("sim kill {winner}; put a 1; sleep 0.1; sim kill infra1; sim restart {winner}");
+    let by_rule = other_winner(&session, "sim kill", &behind).expect("the winner differs");
+    assert!(
+        by_rule.contains(&format!("=> {loser} is")) && !by_rule.contains("chance"),
+        "{by_rule}"
+    );
+    let by_chance = (1..20).find_map(|seed| {
+        session = played(
+            &format!("seed={seed}"),
+            &[
+                ("sleep 0.1", 200),
+                ("sim kill infra1", 5_000),
+                ("sim restart infra1", 100),
+            ],
+        );
+        other_winner(
+            &session,
+            "sleep",
+            "sim restart infra2; sim restart infra3; sleep 0.1",
+        )
+    });
+    assert!(
+        by_chance
+            .as_ref()
+            .is_some_and(|line| line.ends_with("(by chance: either member can win)")),
+        "{by_chance:?}"
+    );
+}
+
+#[test]
+fn an_edit_that_cannot_work_is_refused() {
+    let mut session = played("", &[("put a 1", 100)]);
+    let refusal = |session: &Session, text| {
+        Rebase::editing(session, entry_with(session, "put a"), text).err()
+    };
+    assert_eq!(refusal(&session, "put a '1"), Some(RebaseError::Incomplete));
+    assert_eq!(
+        refusal(&session, "sim run 5s"),
+        Some(RebaseError::ClockCommand)
+    );
+    assert_eq!(
+        session.apply_input(Input::External {
+            call: 1,
+            action: ExternalAction::Gone
+        }),
+        Ok(())
+    );
+    assert_eq!(
+        refusal(&session, "put a 2"),
+        Some(RebaseError::ExternalClients)
+    );
+}
+
+#[test]
+fn suggestions_change_flags_and_never_values() {
+    let texts = |command| {
+        suggestions(command, &["a".to_owned(), "b".to_owned()])
+            .into_iter()
+            .map(|found| found.text)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(
+        texts("etcdctl put k 'x --lease=1' --lease $LEASE"),
+        ["etcdctl put k 'x --lease=1'"]
+    );
+    assert_eq!(texts("lease grant 10"), ["lease grant 5", "lease grant 30"]);
+    assert_eq!(
+        texts("get 键 --prefix"),
+        ["get 键", "get 键 --prefix --consistency=s"]
+    );
+    assert_eq!(texts("sim kill a"), ["sim kill b", "sim isolate a"]);
+    assert_eq!(texts("get a | wc -l"), [""; 0]);
+}
