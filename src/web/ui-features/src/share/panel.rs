@@ -78,7 +78,9 @@ impl SharedSession {
         if self.view.is_page() {
             return Some(url);
         }
-        let script = self.serialize(question, Style::Short)? + &self.edit;
+        let script = self.serialize(question, Style::Short)?;
+        // A script starts with its version, and ends with its hash.
+        let script = script.replacen('\n', &format!("\n{}", self.edit), 1);
         Some(format!(
             "{url}#{}",
             fragment(&compression::deflate(script.as_bytes()).await?)
