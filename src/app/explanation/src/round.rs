@@ -378,7 +378,21 @@ pub(crate) fn add_delayed_contact(builder: &mut Builder<'_>, member: usize, end:
     else {
         return false;
     };
-    let step = Step::DelayedContact(recording.name(member), recording.name(sent.packet.from));
+    let appends = recording.sent(&|packet, message| {
+        packet.to == member
+            && matches!(&message.body, Body::Append { entries, .. } if !entries.is_empty())
+    });
+    let has_entries = appends.iter().any(|append| {
+        recording.was_stalled(append.packet.id)
+            && recording
+                .delivery(append.packet.id)
+                .is_some_and(|at| at < end)
+    });
+    let step = Step::DelayedContact(
+        recording.name(member),
+        recording.name(sent.packet.from),
+        has_entries,
+    );
     let is_link_change = |moment: &Moment| {
         moment.before.get(member).map(|state| state.cut_links)
             != moment.after.get(member).map(|state| state.cut_links)

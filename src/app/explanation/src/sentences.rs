@@ -278,9 +278,9 @@ sentences! {
     LastContact(who: String, member: String)
         "This message from {who} was the last that {member} got from a leader.",
         "{member} 最后一次收到 Leader {who} 的消息。";
-    DelayedContact(who: String, leader: String)
-        "An old message from {leader}, which the cut had stalled, reached {who} only now, and restarted its election timer.",
-        "{leader} 的一条旧消息滞留在断开的链路上，这时才到达 {who}，重置了它的选举计时器。";
+    DelayedContact(who: String, leader: String, has_entries: bool)
+        "An old message from {leader}, which the cut had stalled, reached {who} only now, and restarted its election timer.{has_entries|| The stalled messages also carried log entries.}",
+        "{leader} 的一条旧消息滞留在断开的链路上，这时才到达 {who}，重置了它的选举计时器。{has_entries||滞留的消息还带来了日志条目。}";
     TimedOutAndPolled(who: String)
         "The random election timer of {who} ran out, so it asked for pre-votes.",
         "{who} 的随机选举计时器到期，于是发起预投票。";
