@@ -72,7 +72,7 @@ test("what if: a phone needs no typing, and counts who wins", async ({ browser, 
   await entry(user, "--lease").locator(".row[data-kind=command]").tap();
   await page.locator(".entry__actions").getByRole("button", { name: "假如…" }).tap();
   await user.button("不带租约").tap();
-  await expect(effects(user)).toContainText("最终 a 存在");
+  await expect(effects(user)).toContainText("此刻 a 存在");
   await user.button("返回").tap();
 
   await entry(user, "当选").locator(".entry__why").tap();

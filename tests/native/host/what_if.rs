@@ -81,7 +81,7 @@ fn a_write_has_a_crash_column_whose_rows_can_be_played() {
     panel
         .first("h2")
         .assert_contains("infra1 crashes after appending, before sending copies");
-    panel.assert_contains("In the end, a does not exist.");
+    panel.assert_contains("At this point, a does not exist.");
     user.dispatch(UiCommand::LeaveExplanation);
     assert_eq!(
         user.ui()

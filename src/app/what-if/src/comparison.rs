@@ -14,6 +14,9 @@ use crate::{
 /// A smaller difference in time can be due to the lessor's polling or to message delays.
 const TIME_DIFFERENCE_MIN: Micros = Micros::from_secs(1);
 
+/// Events of one kind with different causes are still paired if they are this close in time.
+const SAME_EVENT_DISTANCE_MAX: Micros = Micros::from_secs(10);
+
 /// The most lines of one output that are shown, and the number of equal ones before the first difference.
 const LINES_MAX: usize = 9;
 const CONTEXT_LINES: usize = 2;
@@ -29,6 +32,20 @@ pub struct Comparison {
     pub rows: Vec<Row>,
     /// `None` if the stores have the same history.
     pub keys: Option<KeyTable>,
+}
+
+impl Comparison {
+    /// Returns the replay's entry of the first command that has begun to fail.
+    pub fn first_new_failure(&self) -> Option<u64> {
+        self.rows.iter().find_map(|row| match row {
+            Row::Changed(difference) => {
+                let (old, new) = difference.old.as_ref().zip(difference.new.as_ref())?;
+                new.explainable
+                    .filter(|_| matches!((old.exit, new.exit), (Some(0), Some(1..))))
+            }
+            Row::Unchanged(_) => None,
+        })
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -121,8 +138,8 @@ impl Comparer<'_> {
         self.push(Difference::of_one(None, Some(new.item), note));
     }
 
-    /// Returns how an expiry has moved, unless that is only because an earlier command was waited for.
-    fn moved(&self, old: &Keyed, new: &Keyed) -> Option<Note> {
+    /// Returns how a time has moved, unless that is only because an earlier command was waited for.
+    fn moved(&self, new: &Keyed, (old_time, new_time): (Micros, Micros)) -> Option<Note> {
         let input = new.inputs_before.checked_sub(1);
         let time_of = |session: &Session, input: Option<usize>| {
             Some(session.position_before_input(input?)?.stamp.time)
@@ -131,10 +148,9 @@ impl Comparer<'_> {
         let times =
             time_of(self.rebase.session(), input).zip(time_of(self.original, original_input));
         let delay = times.map_or(Micros::ZERO, |(new, old)| new.since(old));
-        let distance = |expected: Micros| Micros(new.item.time.0.abs_diff(expected.0));
-        let has_moved =
-            distance(old.item.time).min(distance(old.item.time + delay)) >= TIME_DIFFERENCE_MIN;
-        has_moved.then(|| Note::Moved(Span(distance(old.item.time)), new.item.time > old.item.time))
+        let distance = |expected: Micros| Micros(new_time.0.abs_diff(expected.0));
+        let has_moved = distance(old_time).min(distance(old_time + delay)) >= TIME_DIFFERENCE_MIN;
+        has_moved.then(|| Note::Moved(Span(distance(old_time)), new_time > old_time))
     }
 
     /// Whether the original's winner also wins the replay's election, with some other timings.
@@ -172,10 +188,10 @@ impl Comparer<'_> {
             }
             (Some(Event::LeaseExpired(_, old_keys)), Some(Event::LeaseExpired(_, keys))) => (
                 *old_keys != self.rebase.pairing().with_original_ids(keys),
-                self.moved(old, new),
+                self.moved(new, (old.item.time, new.item.time)),
             ),
             (Some(Event::EmptyLeaseExpired(_)), Some(Event::EmptyLeaseExpired(_))) => {
-                (false, self.moved(old, new))
+                (false, self.moved(new, (old.item.time, new.item.time)))
             }
             (Some(old), Some(new)) => (
                 std::mem::discriminant(old) != std::mem::discriminant(new),
@@ -196,7 +212,13 @@ impl Comparer<'_> {
         let (has_other_title, note) = match (&old.item.title, &new.item.title) {
             (Title::Command(old_text), Title::Command(text)) => {
                 let is_edited = self.is_edited(old.input) && old_text != text;
-                (is_edited, is_edited.then_some(Note::Edited))
+                let times = old.item.acquired_at.zip(new.item.acquired_at);
+                (
+                    is_edited,
+                    is_edited
+                        .then_some(Note::Edited)
+                        .or_else(|| self.moved(&new, times?)),
+                )
             }
             _ => self.compare_sentences(&old, &new),
         };
@@ -249,6 +271,32 @@ impl Comparer<'_> {
     }
 }
 
+/// Pairs events that followed different faults, such as one election after a crash that the change has moved.
+fn pair_remaining_events(old: &mut [Option<Keyed>], pairs: &mut [(Option<Keyed>, Keyed)]) {
+    let kind = |keyed: &Keyed| match keyed.key {
+        Some(Key::Event(kind, ..)) => Some(kind),
+        _ => None,
+    };
+    let mut start = 0;
+    for (counterpart, new) in pairs
+        .iter_mut()
+        .filter(|(old, new)| old.is_none() && kind(new).is_some())
+    {
+        let is_past = |old: &Option<Keyed>| {
+            old.as_ref()
+                .is_none_or(|old| old.item.time + SAME_EVENT_DISTANCE_MAX < new.item.time)
+        };
+        start += old[start..].iter().take_while(|old| is_past(old)).count();
+        *counterpart = old[start..]
+            .iter_mut()
+            .take_while(|old| {
+                old.as_ref()
+                    .is_none_or(|old| old.item.time <= new.item.time + SAME_EVENT_DISTANCE_MAX)
+            })
+            .find_map(|old| old.take_if(|old| kind(old) == kind(new)));
+    }
+}
+
 pub(crate) fn compare(original: &Session, rebase: &Rebase, change: &Change) -> Comparison {
     let (pairing, mut kinds) = (rebase.pairing(), Kinds::default());
     let old = read_items(original, pairing.first_entry(), None, &mut kinds);
@@ -272,10 +320,11 @@ pub(crate) fn compare(original: &Session, rebase: &Rebase, change: &Change) -> C
         unlisted.remove(&input);
     }
     let mut old: Vec<Option<Keyed>> = old.into_iter().map(Some).collect();
-    let pairs: Vec<(Option<Keyed>, Keyed)> = new
+    let mut pairs: Vec<(Option<Keyed>, Keyed)> = new
         .into_iter()
         .map(|new| (new.key.and_then(|key| old[*indexes.get(&key)?].take()), new))
         .collect();
+    pair_remaining_events(&mut old, &mut pairs);
     let mut removed = old.into_iter().flatten().peekable();
     let mut comparer = Comparer {
         original,
@@ -317,7 +366,7 @@ pub(crate) fn compare(original: &Session, rebase: &Rebase, change: &Change) -> C
     }
     let (key_effect, keys) = compare_keys(original, rebase);
     Comparison {
-        effects: main_effects(&comparer.rows, key_effect),
+        effects: main_effects(&comparer.rows, key_effect, keys.is_some()),
         rows: comparer.rows,
         keys,
     }

@@ -10,6 +10,10 @@ const EFFECTS_MAX: usize = 2;
 /// The number of characters of a command that a sentence quotes.
 const COMMAND_CHARS_MAX: usize = 48;
 
+/// The longest common start that is quoted whole, and how much of a longer one is kept.
+const COMMON_CHARS_MAX: usize = 28;
+const CONTEXT_CHARS: usize = 12;
+
 fn short_name(command: &str) -> String {
     let line = command
         .lines()
@@ -19,6 +23,49 @@ fn short_name(command: &str) -> String {
     let mut name: String = line.chars().take(COMMAND_CHARS_MAX).collect();
     name.extend(line.chars().nth(COMMAND_CHARS_MAX).map(|_| '…'));
     quote(name.as_bytes())
+}
+
+/// Quotes two texts. A long common start is left out, because it would hide their difference.
+pub(crate) fn quote_difference(one: &[u8], other: &[u8]) -> (String, String) {
+    let (one, other) = (String::from_utf8_lossy(one), String::from_utf8_lossy(other));
+    let common = one
+        .chars()
+        .zip(other.chars())
+        .take_while(|(one, other)| one == other)
+        .count();
+    let skipped = if common > COMMON_CHARS_MAX {
+        common - CONTEXT_CHARS
+    } else {
+        0
+    };
+    let quoted = |text: &str| match text {
+        "" => "\"\"".to_owned(),
+        _ => quote(
+            (skipped > 0)
+                .then_some('…')
+                .into_iter()
+                .chain(text.chars().skip(skipped))
+                .collect::<String>()
+                .as_bytes(),
+        ),
+    };
+    (quoted(&one), quoted(&other))
+}
+
+/// Reports a client that gets its lock, or wins its election, at another time or not at all.
+fn queue_effect(difference: &Difference) -> Option<Effect> {
+    let (old, new) = difference.old.as_ref().zip(difference.new.as_ref())?;
+    let Title::Command(command) = &new.title else {
+        return None;
+    };
+    match (old.acquired_at, new.acquired_at, &difference.note) {
+        (.., Some(Note::Moved(span, is_later))) => {
+            Some(Effect::TurnMoves(short_name(command), *span, *is_later))
+        }
+        (Some(_), None, _) if new.lines.is_empty() => Some(Effect::StillWaits(short_name(command))),
+        (None, Some(_), _) if old.lines.is_empty() => Some(Effect::GetsTurn(short_name(command))),
+        _ => None,
+    }
 }
 
 fn reply_effect(difference: &Difference) -> Option<Effect> {
@@ -37,7 +84,10 @@ fn reply_effect(difference: &Difference) -> Option<Effect> {
         (Some(0), Some(1..), _) => Effect::Fails(command),
         (Some(1..), Some(0), _) => Effect::Succeeds(command),
         (Some(_), None, _) => Effect::KeepsRunning(command),
-        (.., (Some(old), Some(new))) => Effect::Prints(command, quoted(new), quoted(old)),
+        (.., (Some(old), Some(new))) => {
+            let (new, old) = quote_difference(new.as_bytes(), old.as_bytes());
+            Effect::Prints(command, new, old)
+        }
         (.., (None, Some(new))) => Effect::AlsoPrints(command, quoted(new)),
         (.., (Some(old), None)) => Effect::NoLongerPrints(command, quoted(old)),
         (.., (None, None)) => return None,
@@ -80,7 +130,11 @@ fn election_effect(difference: &Difference) -> Option<Effect> {
     })
 }
 
-pub(crate) fn main_effects(rows: &[Row], key_effect: Option<Effect>) -> Vec<Effect> {
+pub(crate) fn main_effects(
+    rows: &[Row],
+    key_effect: Option<Effect>,
+    has_other_history: bool,
+) -> Vec<Effect> {
     let differences = || {
         rows.iter().filter_map(|row| match row {
             Row::Changed(difference) => Some(difference.as_ref()),
@@ -94,11 +148,11 @@ pub(crate) fn main_effects(rows: &[Row], key_effect: Option<Effect>) -> Vec<Effe
             || difference.note == Some(Note::Edited)
                 && exit(&difference.old) == exit(&difference.new)
     };
-    let has_same_keys = key_effect.is_none();
     let ranked = [
         differences()
             .filter(|difference| !is_expected(difference))
             .find_map(reply_effect),
+        differences().find_map(queue_effect),
         key_effect,
         differences().find_map(expiry_effect),
         differences().find_map(election_effect),
@@ -108,8 +162,9 @@ pub(crate) fn main_effects(rows: &[Row], key_effect: Option<Effect>) -> Vec<Effe
         effects.extend(differences().find_map(reply_effect));
     }
     match effects.len() {
+        0 if has_other_history => effects.push(Effect::OnlyHistoryDiffers),
         0 => effects.push(Effect::SameResults),
-        1 if has_same_keys => effects.push(Effect::SameKeys),
+        1 if !has_other_history => effects.push(Effect::SameKeys),
         _ => {}
     }
     effects

@@ -32,6 +32,8 @@ pub struct Item {
     pub omitted: (usize, usize),
     /// `None` unless this is a command that has ended.
     pub exit: Option<i32>,
+    /// When it got its lock or won its election.
+    pub acquired_at: Option<Micros>,
     /// The last of its console entries that can be explained.
     pub explainable: Option<u64>,
 }
@@ -44,6 +46,7 @@ impl Item {
             lines: Vec::new(),
             omitted: (0, 0),
             exit: None,
+            acquired_at: None,
             explainable: None,
         }
     }
@@ -56,24 +59,41 @@ impl Item {
     }
 
     fn add_output(&mut self, output: &CommandOutput) {
+        let is_first = self.lines.is_empty();
         for row in &output.rows {
             let OutputRow::Line(line) = row else {
                 continue;
             };
             // The client's log has timestamps, and the number of renewals depends only on the time.
             let is_log = line.kind == LineKind::Err && line.text.starts_with("{\"level\":");
-            let is_renewal = matches!(output.client, Some(JobKind::Renewing { .. }))
+            let is_renewal = line.text.contains(" keepalived with TTL(")
                 && self.lines.last().is_some_and(|last| last.text == line.text);
-            if !matches!(line.kind, LineKind::Note | LineKind::Input) && !is_log && !is_renewal {
-                self.lines.push(Line::clone(line));
+            match (&mut self.title, line.kind) {
+                (Title::Command(text), LineKind::Input) => text.extend(["\n", &line.text]),
+                (_, LineKind::Note) => {}
+                _ if is_log || is_renewal => {}
+                _ => self.lines.push(Line::clone(line)),
             }
         }
+        if is_first
+            && self
+                .lines
+                .first()
+                .is_some_and(|line| line.kind == LineKind::Out)
+            && matches!(
+                output.client,
+                Some(JobKind::Lock { .. } | JobKind::Election { .. })
+            )
+        {
+            self.acquired_at = output.last_printed_at;
+        }
+        // A fault takes effect at once, and has no summary.
+        let fault_exit = output.command.text.starts_with("sim ").then_some(0);
         self.exit = output
             .command
             .did
             .as_ref()
-            .and_then(|did| did.exit)
-            .or(self.exit);
+            .map_or(self.exit.or(fault_exit), |did| did.exit);
     }
 }
 

@@ -5,9 +5,12 @@ use explanation::quote;
 use session::{Rebase, Session};
 use units::{Arrange as _, LeaseId, Map, Micros};
 
-use crate::Effect;
+use crate::{Effect, effects::quote_difference};
 
 const KEYS_MAX: usize = 6;
+
+/// If this many keys end differently, the main effect is their number.
+const MANY_KEYS: usize = 3;
 
 /// The number of moments on the axis. The first column stands for everything before them.
 const MOMENTS_MAX: usize = 5;
@@ -100,7 +103,17 @@ fn changed_keys(original: &Session, rebase: &Rebase) -> Vec<(Vec<u8>, [Versions;
     let both = names.iter().map(|(name, own)| {
         (
             name.clone(),
-            [0, 1].map(|side| versions(side, own[side].as_ref().unwrap_or(name))),
+            [0, 1].map(|side| match &own[side] {
+                Some(key) => versions(side, key),
+                // In the replay, this name contains the ID of another lease.
+                None if side == 1
+                    && str::from_utf8(name)
+                        .is_ok_and(|text| pairing.with_original_ids(text) != text) =>
+                {
+                    Versions::default()
+                }
+                None => versions(side, name),
+            }),
         )
     });
     both.collect()
@@ -113,13 +126,13 @@ fn final_effect(
 ) -> Option<Effect> {
     let key = quote(key);
     match (old.last(), new.last()) {
-        (None, Some(new)) => Some(Effect::KeyExists(key, quote(&new.value))),
+        (None, Some(new)) if new.lease != LeaseId::NONE => Some(Effect::LeasedKeyExists(key)),
+        (None, Some(new)) => Some(Effect::KeyExists(key, quote_difference(&new.value, b"").0)),
         (Some(_), None) => Some(Effect::KeyIsMissing(key)),
-        (Some(old), Some(new)) if !is_same_value(old, new) => Some(Effect::ValueDiffers(
-            key,
-            quote(&new.value),
-            quote(&old.value),
-        )),
+        (Some(old), Some(new)) if !is_same_value(old, new) => {
+            let (new, old) = quote_difference(&new.value, &old.value);
+            Some(Effect::ValueDiffers(key, new, old))
+        }
         (Some(old), Some(new)) if (old.lease == LeaseId::NONE) != (new.lease == LeaseId::NONE) => {
             Some(Effect::LeaseDiffers(key, new.lease != LeaseId::NONE))
         }
@@ -148,9 +161,10 @@ pub(crate) fn compare_keys(
     let (mut shown, others): (Vec<_>, Vec<_>) = keys
         .iter()
         .partition(|(key, both)| final_effect(key, both, &is_same_value).is_some());
-    let effect = shown
-        .first()
-        .and_then(|(key, both)| final_effect(key, both, &is_same_value));
+    let effect = shown.first().and_then(|(key, both)| match shown.len() {
+        count @ MANY_KEYS.. => Some(Effect::KeysDiffer(count as u64, quote(key))),
+        _ => final_effect(key, both, &is_same_value),
+    });
     shown.extend(others);
     shown.truncate(KEYS_MAX);
     (

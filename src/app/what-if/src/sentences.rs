@@ -43,16 +43,23 @@ sentences! {
     Fails(command: String) "`{command}` now fails.", "`{command}` 现在失败了。";
     Succeeds(command: String) "`{command}` now succeeds.", "`{command}` 现在成功了。";
     KeepsRunning(command: String) "`{command}` has not finished.", "`{command}` 还没有结束。";
+    TurnMoves(command: String, span: Span, is_later: bool)
+        "`{command}` gets its turn {span} {is_later|earlier|later}.",
+        "`{command}` {is_later|提前|推迟} {span}轮到。";
+    GetsTurn(command: String) "`{command}` now gets its turn.", "现在轮到了 `{command}`。";
+    StillWaits(command: String) "`{command}` has not had its turn.", "还没有轮到 `{command}`。";
     Prints(command: String, new: String, old: String)
         "`{command}` prints `{new}` instead of `{old}`.",
         "`{command}` 输出 `{new}`，而不是 `{old}`。";
     AlsoPrints(command: String, new: String) "`{command}` now prints `{new}`.", "`{command}` 现在输出了 `{new}`。";
     NoLongerPrints(command: String, old: String) "`{command}` no longer prints `{old}`.", "`{command}` 不再输出 `{old}`。";
-    KeyExists(key: String, value: String) "In the end, `{key}` exists, with the value `{value}`.", "最终 `{key}` 存在，值为 `{value}`。";
-    KeyIsMissing(key: String) "In the end, `{key}` does not exist.", "最终 `{key}` 不存在。";
+    KeyExists(key: String, value: String) "At this point, `{key}` exists, with the value `{value}`.", "此刻 `{key}` 存在，值为 `{value}`。";
+    LeasedKeyExists(key: String) "At this point, `{key}` exists. It will expire with its lease.", "此刻 `{key}` 存在，它会随租约到期。";
+    KeysDiffer(count: u64, first: String) "At this point, {count} keys differ, such as `{first}`.", "此刻有 {count} 个 key 不同，例如 `{first}`。";
+    KeyIsMissing(key: String) "At this point, `{key}` does not exist.", "此刻 `{key}` 不存在。";
     ValueDiffers(key: String, new: String, old: String)
-        "In the end, `{key}` is `{new}` instead of `{old}`.",
-        "最终 `{key}` 的值是 `{new}`，而不是 `{old}`。";
+        "At this point, `{key}` is `{new}` instead of `{old}`.",
+        "此刻 `{key}` 的值是 `{new}`，而不是 `{old}`。";
     LeaseDiffers(key: String, has_lease: bool)
         "`{key}` is {has_lease|attached to no lease, so it will not expire|attached to a lease, and expires with it}.",
         "`{key}` {has_lease|没有关联租约，所以不会到期|关联了租约，会随租约到期}。";
@@ -66,8 +73,9 @@ sentences! {
         "当选的是 {new}，而不是 {old}{is_chance||，这纯属偶然}。";
     Elected(member: String) "There is a new election, which {member} wins.", "多了一次选举，{member} 当选。";
     NotElected(member: String) "The election that {member} won does not happen.", "{member} 当选的那次选举没有发生。";
-    SameKeys "In the end, every key has the same value.", "最终每个 key 的值都相同。";
-    SameResults "No other reply changes, and in the end every key has the same value.", "其他回复都没有变，最终每个 key 的值也都相同。";
+    SameKeys "At this point, every key has the same value.", "此刻每个 key 的值都相同。";
+    OnlyHistoryDiffers "No other reply changes. The keys below end the same, but differ on the way.", "其他回复都没有变。下面这些 key 的结果相同，但过程不同。";
+    SameResults "No other reply changes, and at this point every key has the same value.", "其他回复都没有变，此刻每个 key 的值也都相同。";
 }
 
 sentences! {
@@ -102,7 +110,7 @@ sentences! {
     Possible "may survive", "可能保留";
     Certain "certain to survive", "必定保留";
     /// It was not certain at the crash, but the client got its reply after a failover.
-    CommittedLater "committed by the next leader", "由下一任 Leader 提交";
+    CommittedLater "only after the next leader commits it", "等下一任 Leader 提交之后";
 }
 
 sentences! {

@@ -63,8 +63,8 @@ fn a_followers_client_can_still_get_its_reply() {
         [
             "forwarded error lost",
             "appended error lost",
-            "copied OK committed by the next leader",
-            "synced OK committed by the next leader",
+            "copied OK only after the next leader commits it",
+            "synced OK only after the next leader commits it",
             "confirmed-1 OK certain to survive"
         ]
     );

@@ -24,7 +24,7 @@ fn a_key_without_its_lease_survives() {
         summary(&replay),
         [
             "`get /svc/a` now prints `/svc/a`.",
-            "In the end, `/svc/a` exists, with the value `1`.",
+            "At this point, `/svc/a` exists, with the value `1`.",
             "put /svc/a 1 --lease=$LEASE | OK => put /svc/a 1 | OK (your change)",
             "Lease A expired, so etcd deleted `/svc/a`. => Lease A expired. It had no keys.",
             "get /svc/a => get /svc/a | /svc/a | 1",
@@ -132,7 +132,7 @@ fn a_command_that_had_finished_is_waited_for() {
     assert_eq!(
         lines,
         [
-            "No other reply changes, and in the end every key has the same value.",
+            "No other reply changes, and at this point every key has the same value.",
             "sleep 1 && put a 1 | OK => sleep 30 && put a 1 | OK (your change)"
         ]
     );
@@ -212,7 +212,7 @@ fn a_here_document_is_edited_as_a_whole() {
     );
     assert_eq!(
         summary(&edited(&session, "put a", "put a <<EOF\nnew\nEOF"))[0],
-        "In the end, `a` is `new\\n` instead of `old\\n`."
+        "At this point, `a` is `new\\n` instead of `old\\n`."
     );
 }
 
@@ -302,4 +302,66 @@ fn suggestions_change_flags_and_never_values() {
     );
     assert_eq!(texts("sim kill a"), ["sim kill b", "sim isolate a"]);
     assert_eq!(texts("get a | wc -l"), [""; 0]);
+}
+
+#[test]
+fn a_waiting_client_gets_its_lock_later_if_the_holder_has_a_longer_lease() {
+    let session = played(
+        "",
+        &[
+            ("lock job --ttl=5 &", 500),
+            ("lock job &", 500),
+            ("kill -9 %1", 20_000),
+        ],
+    );
+    let found = summary(&edited(&session, "--ttl=5", "lock job --ttl=15 &"));
+    assert!(
+        found[0].starts_with("`lock job &` gets its turn 10") && found[0].ends_with("later."),
+        "{found:#?}"
+    );
+    let found = summary(&edited(&session, "--ttl=5", "lock job --ttl=60 &"));
+    assert_eq!(found[0], "`lock job &` has not had its turn.", "{found:#?}");
+}
+
+#[test]
+fn the_heading_shows_where_long_values_differ_and_counts_many_keys() {
+    let put = |port: u32| {
+        format!(
+            "put a '{{\"service\":\"orders\",\"host\":\"orders.internal.example\",\"port\":{port}}}'"
+        )
+    };
+    let session = played(
+        "",
+        &[
+            (&put(80), 100),
+            ("put b 1", 100),
+            ("put c 1", 100),
+            ("del --prefix ''", 100),
+        ],
+    );
+    assert_eq!(
+        summary(&edited(&session, "del --prefix", ""))[0],
+        "At this point, 3 keys differ, such as `a`."
+    );
+    assert_eq!(
+        summary(&edited(&session, "put a", &put(90)))[0],
+        "No other reply changes. The keys below end the same, but differ on the way."
+    );
+    let session = played("", &[(&put(80), 100)]);
+    assert_eq!(
+        summary(&edited(&session, "put a", &put(90)))[0],
+        "At this point, `a` is `…ple\",\"port\":90}` instead of `…ple\",\"port\":80}`."
+    );
+}
+
+#[test]
+fn an_election_after_another_fault_is_still_the_same_election() {
+    let session = played("", &[("sim kill infra1", 100), ("sim kill infra1", 5_000)]);
+    let found = summary(&edited(&session, "sim kill", ""));
+    assert!(
+        found.iter().all(|line| !line.contains("does not happen")
+            && !line.contains("new election")
+            && !line.contains("not finished")),
+        "{found:#?}"
+    );
 }

@@ -111,7 +111,7 @@ pub(super) fn ComparisonView(
     let comparison = use_memo(key.clone(), |_| {
         finished?.comparison().cloned().map(Rc::new)
     });
-    let explained = use_memo((key, path.in_replay.clone()), |(_, inner)| {
+    let explained = use_memo((key.clone(), path.in_replay.clone()), |(_, inner)| {
         let focus = || {
             finished?.focus().map(|(entry, request)| ExplanationPath {
                 request: Some(request),
@@ -120,6 +120,10 @@ pub(super) fn ComparisonView(
         };
         let inner = inner.as_deref().cloned().or_else(focus)?;
         Some((resolve(finished?.session(), &inner)?.explanation, inner))
+    });
+    let failure = use_memo(key, |_| {
+        let entry = comparison.as_ref().as_ref()?.first_new_failure()?;
+        Some(resolve(finished?.session(), &ExplanationPath::of_entry(entry))?.explanation)
     });
     let open = {
         let (host, path) = (host.clone(), path.clone());
@@ -160,6 +164,7 @@ pub(super) fn ComparisonView(
                 if let Some(comparison) = comparison.as_ref().clone().filter(|_| path.in_replay.is_none()) {
                     <div class="comparison__result">
                         <h3>for effect in &comparison.effects { <span>{ render_prose(&effect.say(speech)) }{ " " }</span> }</h3>
+                        if let Some(failure) = failure.as_ref().as_ref().filter(|_| explained.is_none()) { <p>{ render_prose(&failure.answer.say(speech)) }</p> }
                         if let Some(table) = &comparison.keys { { render_keys(table, words) } }
                         <Differences {comparison} {words} on_explain={open.reform(ExplanationPath::of_entry)} />
                         <p class="sequence__note">{ strings.chance_note }</p>

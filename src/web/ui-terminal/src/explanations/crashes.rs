@@ -13,7 +13,7 @@ const SURVIVALS: [(Survival, &str); 4] = [
     (Survival::Lost, "bad"),
     (Survival::Possible, "caution"),
     (Survival::Certain, "good"),
-    (Survival::CommittedLater, "good"),
+    (Survival::CommittedLater, "caution"),
 ];
 
 fn render_cell(

@@ -20,6 +20,8 @@ const ROWS_PER_PAGE: usize = 60;
 /// The number of characters of a command or a line that are shown.
 const CHARS_MAX: usize = 400;
 
+const SHORT_LINE_BYTES_MAX: usize = 24;
+
 fn clip(text: &str) -> String {
     text.chars()
         .take(CHARS_MAX)
@@ -27,14 +29,15 @@ fn clip(text: &str) -> String {
         .collect()
 }
 
-/// Renders a command, with a mark on the words that `other` does not have at the same end.
-fn render_command(text: &str, other: Option<&str>) -> Html {
+/// Renders a text, with a mark on the words that `other` does not have at the same end.
+fn render_marked(text: &str, other: Option<&str>) -> Html {
     let (text, other) = (clip(text), other.map(clip));
-    let words: Vec<&str> = text.split_inclusive(char::is_whitespace).collect();
+    let is_separator = |character: char| character.is_whitespace() || ",:".contains(character);
+    let words: Vec<&str> = text.split_inclusive(is_separator).collect();
     let others: Vec<&str> = other
         .as_deref()
         .unwrap_or(&text)
-        .split_inclusive(char::is_whitespace)
+        .split_inclusive(is_separator)
         .collect();
     let is_same = |(one, other): &(&&str, &&str)| one.trim_end() == other.trim_end();
     let head = words.iter().zip(&others).take_while(is_same).count();
@@ -45,11 +48,11 @@ fn render_command(text: &str, other: Option<&str>) -> Html {
         .take_while(is_same)
         .count();
     let changed = words[head..words.len() - tail].concat();
-    html! {
-        <code class="difference__command">
-            { words[..head].concat() }if !changed.is_empty() { <mark>{ changed }</mark> }{ words[words.len() - tail..].concat() }
-        </code>
-    }
+    html! { <>{ words[..head].concat() }if !changed.is_empty() { <mark>{ changed }</mark> }{ words[words.len() - tail..].concat() }</> }
+}
+
+fn render_command(text: &str, other: Option<&str>) -> Html {
+    html! { <code class="difference__command">{ render_marked(text, other) }</code> }
 }
 
 fn render_title(item: &Item, other: Option<&Item>, words: &Strings) -> Html {
@@ -62,17 +65,24 @@ fn render_title(item: &Item, other: Option<&Item>, words: &Strings) -> Html {
     }
 }
 
-fn render_lines(item: &Item, words: &Strings) -> Html {
+fn render_lines(item: &Item, other: Option<&Item>, words: &Strings) -> Html {
     let strings = words.what_if();
+    // In a short line, or in outputs of different lengths, a mark would not help.
+    let other = other.filter(|other| other.lines.len() == item.lines.len());
+    let counterpart = |index: usize| {
+        let line = &other?.lines[index];
+        (line.text.len() > SHORT_LINE_BYTES_MAX && line.kind == LineKind::Out)
+            .then_some(line.text.as_str())
+    };
     let omitted = |count: usize| {
         (count > 0).then(|| html! { <small>{ (strings.omitted_lines)(count) }</small> })
     };
     html! {
         <>
             { omitted(item.omitted.0) }
-            for line in &item.lines {
+            for (index, line) in item.lines.iter().enumerate() {
                 <samp data-kind={(line.kind == LineKind::Err).then_some("error")}>
-                    { clip(words.language.localize_line(line, "").as_deref().unwrap_or(&line.text)) }
+                    { render_marked(words.language.localize_line(line, "").as_deref().unwrap_or(&line.text), counterpart(index)) }
                 </samp>
             }
             { omitted(item.omitted.1) }
@@ -90,9 +100,9 @@ fn render_difference(difference: &Difference, words: &Strings, on_explain: &Call
         Some(item) => html! {
             <>
                 if shared.is_none() { { render_title(item, other, words) } }
-                if difference.has_other_output { { render_lines(item, words) } }
+                if difference.has_other_output { { render_lines(item, other, words) } }
                 if shared.is_some() && item.lines.is_empty() { <small>{ strings.no_output }</small> }
-                if matches!(difference.note, Some(Note::Moved(..))) { <small>{ format_minutes_seconds(item.time) }</small> }
+                if matches!(difference.note, Some(Note::Moved(..))) { <small>{ format_minutes_seconds(item.acquired_at.unwrap_or(item.time)) }</small> }
             </>
         },
         None => {
@@ -102,7 +112,7 @@ fn render_difference(difference: &Difference, words: &Strings, on_explain: &Call
     let explained = new.as_ref().and_then(|new| new.explainable);
     html! {
         <li class="difference">
-            if let Some(item) = shared { <div data-side="both">{ render_title(item, None, words) }</div> }
+            if let Some(item) = shared { <div data-side="both">{ render_title(item, None, words) }<small>{ format_minutes_seconds(item.time) }</small></div> }
             <div data-side="old"><span class="unseen">{ strings.original }</span>{ side(old.as_ref(), new.as_ref(), strings.did_not_happen) }</div>
             <div data-side="new">
                 <span class="unseen">{ strings.replay }</span>{ side(new.as_ref(), old.as_ref(), strings.does_not_happen) }
@@ -125,7 +135,7 @@ fn render_unchanged(items: &[Item], words: &Strings) -> Html {
         <li class="difference__fold">
             <details>
                 <summary>{ (strings.unchanged)(items.len()) }</summary>
-                for item in items.iter().take(ROWS_PER_PAGE) { <div>{ render_title(item, None, words) }{ render_lines(item, words) }</div> }
+                for item in items.iter().take(ROWS_PER_PAGE) { <div>{ render_title(item, None, words) }{ render_lines(item, None, words) }</div> }
                 if items.len() > ROWS_PER_PAGE { <small>{ (strings.omitted_lines)(items.len() - ROWS_PER_PAGE) }</small> }
             </details>
         </li>

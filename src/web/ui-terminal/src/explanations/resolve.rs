@@ -5,6 +5,7 @@ use std::rc::Rc;
 use explanation::{Explanation, Subject, explain, main_subject, subjects};
 use session::Session;
 use ui_base::command::ExplanationPath;
+use what_if::Crashes;
 
 pub(super) struct Resolved {
     /// The entry's subjects, and the index of the one at which the path starts.
@@ -36,4 +37,10 @@ pub(super) fn resolve(session: &Session, path: &ExplanationPath) -> Option<Resol
         subject,
         explanation: Rc::new(explanation),
     })
+}
+
+/// Whether the explanation of an entry has a crash column.
+pub(crate) fn has_crash_column(session: &Session, entry: u64) -> bool {
+    resolve(session, &ExplanationPath::of_entry(entry))
+        .is_some_and(|found| Crashes::applies_to(&found.subject, &found.explanation))
 }

@@ -227,6 +227,8 @@ pub fn Sequence(props: &Props) -> Html {
         true => size.w,
         false => (room * 0.44).clamp(count * LANE_WIDTH_MIN, count * LANE_WIDTH_MAX),
     };
+    // Without room for both, the column takes the place of the lanes.
+    let is_table = is_stacked && props.column.is_some();
     let speech = props.words.language.speech();
     let canvas = Canvas {
         lanes,
@@ -261,7 +263,7 @@ pub fn Sequence(props: &Props) -> Html {
     }
     let is_answer_hidden = props.revealed <= rows.len();
     html! {
-        <div class="sequence" ref={root} role="group" aria-label={strings.region} data-testid="explanation" data-stacked={is_stacked.then_some("true")}
+        <div class="sequence" ref={root} role="group" aria-label={strings.region} data-testid="explanation" data-stacked={(is_stacked && !is_table).then_some("true")} data-table={is_table.then_some("true")}
             data-dense={(width < count * LANE_WIDTH_MIN).then_some("true")}>
             <div class="sequence__answer" data-hidden={is_answer_hidden.then_some("true")}>
                 <h3>{ answer }</h3>
@@ -270,7 +272,7 @@ pub fn Sequence(props: &Props) -> Html {
             if !rows.is_empty() {
                 <div class="sequence__names" aria-hidden="true">
                     <div class="sequence__lanes">{ lanes.render_names() }{ canvas.render_spacer() }</div>
-                    if let Some(column) = props.column.as_ref().filter(|_| !is_stacked) { <b class="sequence__column">{ &column.heading }</b> }
+                    if let Some(column) = &props.column { <b class="sequence__column">{ &column.heading }</b> }
                 </div>
                 <ol>{ for rows }</ol>
             }

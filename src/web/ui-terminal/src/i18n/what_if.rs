@@ -8,6 +8,7 @@ ui_base::texts! {
     editor: &'static str = "The changed command", "改动后的命令";
     editor_help: &'static str = "Change it. Everything after it runs again.", "改一改，之后的一切会重新运行。";
     leave_out: &'static str = "Leave it out", "去掉这条";
+    leader_crashes: &'static str = "The leader crashes", "Leader 崩溃";
     compare: &'static str = "Compare", "对比";
     cancel: &'static str = "Cancel", "取消";
 
@@ -50,15 +51,15 @@ ui_base::texts! {
     /// What each `what_if::Survival` means.
     survival_notes: [&'static str; 4] =
         [
-            "No other member got it. If the leader had appended it and restarts before another is elected, it can still survive.",
-            "It is not on a majority’s disks yet. It survives if a member that has it wins the next election, and otherwise it is overwritten.",
-            "A majority has it on disk in the leader’s own term, so no member without it can win an election. The client still waits for the commit, because the leader only knows this once the confirmations arrive.",
+            "No other member got it. It is lost, unless the leader saved it, restarts and leads again before it is overwritten.",
+            "It is not on a majority’s disks yet. It survives if a later leader that has it commits it. Otherwise it is overwritten.",
+            "A majority saved it during the term in which it was written, so no member without it can win an election. The client still waits for the commit, because the leader only knows this once the confirmations arrive.",
             "The client’s member kept running, and replied once the write was committed. With other timings, the client could get an error instead. After an OK, the write is always certain.",
         ],
         [
-            "其他成员都没有收到它。如果 Leader 已经追加了它，并且在选出新 Leader 之前重启，它仍可能保留。",
-            "它还没有在多数派上落盘。下一次选举如果由拥有它的成员当选，它就会保留，否则会被覆盖。",
-            "多数派已经在 Leader 自己的任期内把它落盘，没有它的成员无法当选。客户端仍要等到提交，因为 Leader 收到确认之后才知道这一点。",
+            "其他成员都没有收到它。它会丢失，除非 Leader 已把它落盘，并且在它被覆盖之前重启、再次当选。",
+            "它还没有在多数派上落盘。如果之后某个拥有它的 Leader 提交了它，它就会保留，否则会被覆盖。",
+            "多数派已经在写入它的那个任期内把它落盘，没有它的成员无法当选。客户端仍要等到提交，因为 Leader 收到确认之后才知道这一点。",
             "客户端连接的成员仍在运行，写入提交后它就回复了。换一组时序，客户端也可能收到错误。只要收到 OK，写入就必定保留。",
         ];
 

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::{
     Change, Usage,
     chips::color_name,
-    output::{has_room_for_buttons, render_output, render_repeat_button},
+    output::{has_room_for_buttons, is_short, render_output, render_repeat_button},
     what_if_editor::{Editable, WhatIfEditor},
     why_button::{WhatIfButton, Why, WhyButton},
 };
@@ -150,7 +150,7 @@ fn render_event(props: &Props) -> Html {
     html! {
         <div class="entry" data-entry="event" data-explained={is_explained(props)} data-tone={tone} data-later={entry.is_later.then_some("true")} aria-live={(!is_live).then_some("off")}>
             <p class="entry__event" data-found={find.1.is_some().then_some("here")}>
-                <span>{ text }if times > 1 { { " " }<b>{ (words.console().repeat)(1, times) }</b> }{ render_why_button(props, true).or_else(|| render_what_if_button(props)) }</span>
+                <span>{ text }if times > 1 { { " " }<b>{ (words.console().repeat)(1, times) }</b> }{ render_why_button(props, true).or_else(|| render_what_if_button(props, true)) }</span>
                 <span class="entry__margin">
                     if let Some(revision) = entry.revision { <b>{ revision_label(revision) }</b>{ " · " } }
                     { format_minutes_seconds(entry.at.stamp.time) }
@@ -195,6 +195,7 @@ fn render_command(props: &Props, output: &CommandOutput, diff: Option<ReleaseDif
         let margin = html! {
             <>
                 { badge }
+                if is_short(&output.command.text) { { render_what_if_button(props, false) } }
                 if has_actions {
                     <button type="button" class="entry__margin" data-write={is_write} aria-live="off" aria-expanded={props.is_open.to_string()}
                         aria-label={(strings.actions)(&margin_text)} aria-description={output.command.text.lines().next().unwrap_or_default().to_owned()}
@@ -296,17 +297,18 @@ fn render_why_button(props: &Props, is_prominent: bool) -> Option<Html> {
     let is_quiet = !is_prominent && !why.is_latest;
     Some(html! {
         <span class="entry__questions">
-            { render_what_if_button(props) }
+            { render_what_if_button(props, true) }
             <WhyButton host={props.host.clone()} words={props.words} {entry} {why} {is_quiet} {about} />
         </span>
     })
 }
 
-/// On an earlier entry with room for it, the button appears when the user points at the entry. It is always
-/// among a command's actions.
-fn render_what_if_button(props: &Props) -> Option<Html> {
+/// On an earlier entry, the button appears when the user points at the entry: beside the output if that has
+/// room, and otherwise beside a short command. It is always among a command's actions.
+fn render_what_if_button(props: &Props, is_beside_output: bool) -> Option<Html> {
     let editable = props.editable.filter(|editable| {
-        editable.is_latest || editable.is_open || has_room_for_buttons(&props.entry)
+        is_beside_output
+            == (editable.is_latest || editable.is_open || has_room_for_buttons(&props.entry))
     })?;
     let next = (!editable.is_open).then_some(editable.command);
     Some(html! {

@@ -31,7 +31,11 @@ pub(super) fn has_room_for_buttons(entry: &ConsoleEntry) -> bool {
     let EntryContent::Output(output) = &entry.content else {
         return true;
     };
-    !matches!(output.rows.last(), Some(OutputRow::Line(line)) if line.text.chars().count() > SHORT_LINE_CHARS_MAX)
+    !matches!(output.rows.last(), Some(OutputRow::Line(line)) if !is_short(&line.text))
+}
+
+pub(super) fn is_short(line: &str) -> bool {
+    line.chars().nth(SHORT_LINE_CHARS_MAX).is_none()
 }
 
 /// Adds a line to `rows`. If `joins`, it becomes part of the last row where that has room.

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::i18n::TerminalStrings as _;
+use crate::{explanations::has_crash_column, i18n::TerminalStrings as _};
 use session::{Rebase, Session};
 use ui_base::{
     command::{ExplanationPath, UiCommand, WhatIf},
@@ -71,6 +71,10 @@ pub(super) fn WhatIfEditor(
         use_state(|| None),
         use_node_ref(),
     );
+    let has_crashes = use_memo(entry, |entry| {
+        host.read(|session| has_crash_column(session, *entry))
+    });
+    let crashes = ExplanationPath::of_entry(entry).with_what_if(Some(WhatIf::Crashes));
     use_initial_focus(&field);
     let compare = {
         let (host, text, error) = (host.clone(), text.setter(), error.setter());
@@ -128,6 +132,7 @@ pub(super) fn WhatIfEditor(
             <div>
                 { for suggested.into_iter().map(|found| choice(render_prose(&found.label.say(speech)), found.text)) }
                 { choice(strings.leave_out.into(), String::new()) }
+                if *has_crashes { <Button size={Size::Small} onclick={host.on_click(UiCommand::Explain(Some(crashes)))}>{ strings.leader_crashes }</Button> }
                 <span>
                     <Button size={Size::Small} variant={Variant::Quiet} onclick={close.reform(|_| ())}>{ strings.cancel }</Button>
                     <Button size={Size::Small} variant={Variant::Primary} disabled={*text == *original} onclick={let text = (*text).clone(); compare.reform(move |_| text.clone())}>
