@@ -19,7 +19,7 @@ test("what if: an edit is compared, survives a reload and a link, and can be kep
   await entry(user, "put a old").locator(".entry__what-if").click();
   await page.keyboard.type(" '");
   await page.keyboard.press("Enter");
-  await expect(page.locator(".what-if-editor").getByRole("alert")).toContainText("incomplete");
+  await expect(page.locator(".what-if-editor__error")).toContainText("incomplete");
   await page.getByLabel("The changed command").fill("put a secret");
   await page.keyboard.press("Enter");
   await expect(effects(user)).toContainText("prints secret instead of old");

@@ -14,9 +14,6 @@ use crate::{
 /// A smaller difference in time can be due to the lessor's polling or to message delays.
 const TIME_DIFFERENCE_MIN: Micros = Micros::from_secs(1);
 
-/// Events of one kind with different causes are still paired if they are this close in time.
-const SAME_EVENT_DISTANCE_MAX: Micros = Micros::from_secs(10);
-
 /// The most lines of one output that are shown, and the number of equal ones before the first difference.
 const LINES_MAX: usize = 9;
 const CONTEXT_LINES: usize = 2;
@@ -184,7 +181,13 @@ impl Comparer<'_> {
             (Some(Event::Elected(old_winner, ..)), Some(Event::Elected(winner, ..))) => {
                 let is_chance =
                     old_winner != winner && self.can_win(old_winner, (winner, new.item.time));
-                (old_winner != winner, is_chance.then_some(Note::Chance))
+                let moved = self
+                    .moved(new, (old.item.time, new.item.time))
+                    .filter(|_| old.key != new.key);
+                (
+                    old_winner != winner,
+                    moved.or(is_chance.then_some(Note::Chance)),
+                )
             }
             (Some(Event::LeaseExpired(_, old_keys)), Some(Event::LeaseExpired(_, keys))) => (
                 *old_keys != self.rebase.pairing().with_original_ids(keys),
@@ -277,23 +280,20 @@ fn pair_remaining_events(old: &mut [Option<Keyed>], pairs: &mut [(Option<Keyed>,
         Some(Key::Event(kind, ..)) => Some(kind),
         _ => None,
     };
-    let mut start = 0;
-    for (counterpart, new) in pairs
-        .iter_mut()
-        .filter(|(old, new)| old.is_none() && kind(new).is_some())
-    {
-        let is_past = |old: &Option<Keyed>| {
-            old.as_ref()
-                .is_none_or(|old| old.item.time + SAME_EVENT_DISTANCE_MAX < new.item.time)
+    // For each kind, the index before which none is left.
+    let mut starts = Map::<usize, usize>::new();
+    for (counterpart, new) in pairs.iter_mut().filter(|(old, _)| old.is_none()) {
+        let Some(wanted) = kind(new) else {
+            continue;
         };
-        start += old[start..].iter().take_while(|old| is_past(old)).count();
-        *counterpart = old[start..]
-            .iter_mut()
-            .take_while(|old| {
-                old.as_ref()
-                    .is_none_or(|old| old.item.time <= new.item.time + SAME_EVENT_DISTANCE_MAX)
-            })
-            .find_map(|old| old.take_if(|old| kind(old) == kind(new)));
+        let start = starts.get(&wanted).copied().unwrap_or(0);
+        let index = start
+            + old[start..]
+                .iter()
+                .take_while(|old| old.as_ref().and_then(kind) != Some(wanted))
+                .count();
+        starts.insert(wanted, index);
+        *counterpart = old.get_mut(index).and_then(Option::take);
     }
 }
 

@@ -1,7 +1,7 @@
 //! Chooses the main effects of a change: a different reply first, then different keys, then different times.
 
 use explanation::quote;
-use session::play::narration::Event;
+use session::{SkipReason, play::narration::Event};
 
 use crate::{Difference, Effect, Item, Note, Row, Title};
 
@@ -94,6 +94,15 @@ fn reply_effect(difference: &Difference) -> Option<Effect> {
     })
 }
 
+fn skip_effect(difference: &Difference) -> Option<Effect> {
+    match (&difference.old.as_ref()?.title, &difference.note) {
+        (Title::Command(command), Some(Note::Skipped(SkipReason::IdWasNotCreated))) => {
+            Some(Effect::CannotRun(short_name(command)))
+        }
+        _ => None,
+    }
+}
+
 fn expired_lease(item: Option<&Item>) -> Option<String> {
     match item?.event()? {
         Event::LeaseExpired(letter, _) | Event::EmptyLeaseExpired(letter) => Some(letter.clone()),
@@ -122,6 +131,10 @@ fn election_effect(difference: &Difference) -> Option<Effect> {
         _ => None,
     };
     Some(match (winner(&difference.old), winner(&difference.new)) {
+        (Some(old), Some(new)) if old == new => match difference.note {
+            Some(Note::Moved(span, is_later)) => Effect::ElectionMoves(new, span, is_later),
+            _ => return None,
+        },
         (Some(old), Some(new)) => {
             Effect::OtherWinner(new, old, difference.note == Some(Note::Chance))
         }
@@ -149,10 +162,10 @@ pub(crate) fn main_effects(
                 && exit(&difference.old) == exit(&difference.new)
     };
     let ranked = [
-        differences()
-            .filter(|difference| !is_expected(difference))
-            .find_map(reply_effect),
         differences().find_map(queue_effect),
+        differences()
+            .filter(|difference| !is_expected(difference) && queue_effect(difference).is_none())
+            .find_map(|difference| reply_effect(difference).or_else(|| skip_effect(difference))),
         key_effect,
         differences().find_map(expiry_effect),
         differences().find_map(election_effect),

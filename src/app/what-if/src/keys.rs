@@ -119,12 +119,27 @@ fn changed_keys(original: &Session, rebase: &Rebase) -> Vec<(Vec<u8>, [Versions;
     both.collect()
 }
 
+/// Returns the start of a key that ends in the ID of a lease, as that of a lock does. The replay may give that ID to
+/// another lease, so the whole name would mislead.
+fn prefix_before_lease_id<'a>(key: &'a [u8], [old, new]: &[Versions; 2]) -> Option<&'a [u8]> {
+    let mut versions = [old, new]
+        .into_iter()
+        .flat_map(|side| side.before.iter().chain(&side.after));
+    versions.find_map(|version| {
+        key.strip_suffix(format!("/{:x}", version.lease.0).as_bytes())
+            .filter(|_| version.lease != LeaseId::NONE)
+    })
+}
+
 fn final_effect(
     key: &[u8],
-    [old, new]: &[Versions; 2],
+    both: &[Versions; 2],
     is_same_value: &dyn Fn(&KeyVersion, &KeyVersion) -> bool,
 ) -> Option<Effect> {
-    let key = quote(key);
+    if prefix_before_lease_id(key, both).is_some() {
+        return None;
+    }
+    let (key, [old, new]) = (quote(key), both);
     match (old.last(), new.last()) {
         (None, Some(new)) if new.lease != LeaseId::NONE => Some(Effect::LeasedKeyExists(key)),
         (None, Some(new)) => Some(Effect::KeyExists(key, quote_difference(&new.value, b"").0)),
@@ -252,8 +267,9 @@ fn tabulate(
         all.retain(|stretch| stretch.columns > 0);
         all
     };
-    let history = |(index, (key, _)): (usize, &&(Vec<u8>, _))| KeyHistory {
-        key: quote(key),
+    let history = |(index, (key, both)): (usize, &&(Vec<u8>, _))| KeyHistory {
+        key: prefix_before_lease_id(key, both)
+            .map_or_else(|| quote(key), |prefix| quote(prefix) + "/…"),
         old: stretches(2 * index),
         new: stretches(2 * index + 1),
     };

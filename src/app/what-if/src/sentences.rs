@@ -40,8 +40,9 @@ sentences! {
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub enum Effect;
 
-    Fails(command: String) "`{command}` now fails.", "`{command}` 现在失败了。";
+    Fails(command: String) "`{command}` now returns an error.", "`{command}` 现在报错了。";
     Succeeds(command: String) "`{command}` now succeeds.", "`{command}` 现在成功了。";
+    CannotRun(command: String) "`{command}` can no longer run.", "`{command}` 无法再运行。";
     KeepsRunning(command: String) "`{command}` has not finished.", "`{command}` 还没有结束。";
     TurnMoves(command: String, span: Span, is_later: bool)
         "`{command}` gets its turn {span} {is_later|earlier|later}.",
@@ -67,14 +68,17 @@ sentences! {
         "Lease {lease} expires {span} {is_later|earlier|later}.",
         "租约 {lease} {is_later|提前|推迟} {span}到期。";
     Expires(lease: String) "Lease {lease} has now expired.", "租约 {lease} 现在已经到期。";
-    DoesNotExpire(lease: String) "Lease {lease} has not expired.", "租约 {lease} 没有到期。";
+    DoesNotExpire(lease: String) "The original’s lease {lease} does not expire here.", "原来的租约 {lease} 这次没有到期。";
     OtherWinner(new: String, old: String, is_chance: bool)
         "{new} wins the election instead of {old}{is_chance||, by chance}.",
         "当选的是 {new}，而不是 {old}{is_chance||，这纯属偶然}。";
+    ElectionMoves(member: String, span: Span, is_later: bool)
+        "{member} is elected {span} {is_later|earlier|later}.",
+        "{member} {is_later|提前|推迟} {span}当选。";
     Elected(member: String) "There is a new election, which {member} wins.", "多了一次选举，{member} 当选。";
     NotElected(member: String) "The election that {member} won does not happen.", "{member} 当选的那次选举没有发生。";
-    SameKeys "At this point, every key has the same value.", "此刻每个 key 的值都相同。";
-    OnlyHistoryDiffers "No other reply changes. The keys below end the same, but differ on the way.", "其他回复都没有变。下面这些 key 的结果相同，但过程不同。";
+    SameKeys "The stored keys and values are the same as in the original.", "存储中的 key 和值与原来相同。";
+    OnlyHistoryDiffers "No other reply changes, but the keys below have another history.", "其他回复都没有变，但下面这些 key 的历史不同。";
     SameResults "No other reply changes, and at this point every key has the same value.", "其他回复都没有变，此刻每个 key 的值也都相同。";
 }
 

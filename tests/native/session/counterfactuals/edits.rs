@@ -89,10 +89,11 @@ fn a_typed_lease_id_follows_its_grant() {
         ["put first 1 | OK => - (your change)"]
     );
     let without_grant = summary(&edited(&session, "lease grant", ""));
+    assert!(without_grant[0].ends_with("can no longer run."));
     assert!(
-        without_grant
-            .last()
-            .is_some_and(|line| line.ends_with("(skipped: its lease or member was not created)")),
+        without_grant.last().is_some_and(
+            |line| line.ends_with("(skipped: no command has returned the ID that it uses)")
+        ),
         "{without_grant:#?}"
     );
 }
@@ -176,7 +177,7 @@ fn a_fault_that_no_longer_applies_is_skipped() {
     assert!(
         lines
             .iter()
-            .any(|line| line.starts_with("sim kill infra2 => - (skipped: infra2 is")),
+            .any(|line| line.starts_with("sim kill infra2 => - (skipped: its fault does not apply")),
         "{lines:#?}"
     );
 }
@@ -345,7 +346,7 @@ fn the_heading_shows_where_long_values_differ_and_counts_many_keys() {
     );
     assert_eq!(
         summary(&edited(&session, "put a", &put(90)))[0],
-        "No other reply changes. The keys below end the same, but differ on the way."
+        "No other reply changes, but the keys below have another history."
     );
     let session = played("", &[(&put(80), 100)]);
     assert_eq!(
@@ -362,6 +363,36 @@ fn an_election_after_another_fault_is_still_the_same_election() {
         found.iter().all(|line| !line.contains("does not happen")
             && !line.contains("new election")
             && !line.contains("not finished")),
+        "{found:#?}"
+    );
+}
+
+#[test]
+fn the_heading_names_no_lock_key_and_no_lease_that_was_never_granted() {
+    let session = played("", &[("lock job --ttl=50 &", 500), ("lock job &", 500)]);
+    assert_eq!(
+        summary(&edited(&session, "--ttl=50", ""))[..2],
+        [
+            "`lock job &` now gets its turn.",
+            "lock job --ttl=50 & | job/32699b76daa80003 |  => - (your change)"
+        ]
+    );
+    assert_eq!(
+        summary(&edited(&service(), "lease grant", ""))[0],
+        "`put /svc/a 1 --lease=$LEASE` now returns an error."
+    );
+}
+
+#[test]
+fn an_election_that_an_edit_brings_forward_is_shown_once() {
+    let session = played("", &[("get a", 15_000), ("sim kill infra1", 5_000)]);
+    let found = summary(&edited(&session, "get a", "sim kill infra1"));
+    let elections: Vec<&String> = found
+        .iter()
+        .filter(|line| line.contains("leader of term"))
+        .collect();
+    assert!(
+        matches!(elections[..], [one] if one.ends_with("earlier)")),
         "{found:#?}"
     );
 }

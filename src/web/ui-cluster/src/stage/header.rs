@@ -59,7 +59,7 @@ pub fn render_stage_header(pane: &PanelProps, view: &Cluster, open: Overlay) -> 
                 </button>
             }
             <button type="button" class="button button--quiet" data-act="rules"
-                aria-label={rules} title={rules} aria-description=""
+                title={rules}
                 onclick={checks::rule_switches_handler(host)}>
                 { label }
             </button>

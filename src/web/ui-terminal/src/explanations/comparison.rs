@@ -17,7 +17,7 @@ use ui_base::{
     command::{ExplanationPath, UiCommand},
     components::{Button, Size},
     drawing::{icon::Glyph, prose::render_prose},
-    platform::focus,
+    platform::{announce::Announcement, focus},
 };
 use ui_host::PanelProps;
 use units::Say as _;
@@ -154,7 +154,7 @@ pub(super) fn ComparisonView(
                 }
             </div>
             <div class="why__body" id={*body_id} tabindex="0" role="group" aria-label={strings.region}>
-                if !error.is_empty() { <p class="why__error" role="alert">{ render_prose(&error) }</p> }
+                if !error.is_empty() { <p class="why__error">{ render_prose(&error) }<Announcement first=true text={error.clone()} /></p> }
                 if let Some(replay) = replay.as_ref().filter(|_| is_in_progress) {
                     <label class="comparison__progress">{ strings.replaying }<progress max="100" value={replay.percent().to_string()} /></label>
                 }

@@ -20,7 +20,7 @@ use ui_base::{
     components::{Button, Field, Size, Variant},
     drawing::{icon::Glyph, prose::render_prose},
     i18n::Strings,
-    platform::{browser, focus},
+    platform::{announce::Announcement, browser, focus},
 };
 use ui_host::{
     PanelProps,
@@ -230,7 +230,7 @@ fn OpenPanel(
                 { button(UiCommand::Explain(None), None, Variant::Normal, strings.close) }
             </div>
             <div class="why__body" id={BODY_ID} tabindex="0" role="group" aria-label={strings.region}>
-                if let Some(error) = error { <p class="why__error" role="alert">{ render_prose(&error.say(words.language.speech())) }</p> }
+                if let Some(error) = error.map(|error| error.say(words.language.speech())) { <p class="why__error">{ render_prose(&error) }<Announcement first=true text={error.clone()} /></p> }
                 if let Some(timings) = timings { { render_timings(&timings.borrow(), words, &on_timing) } }
                 if let Some(found) = found {
                     <Sequence explanation={found.explanation.clone()} {words} shows_protocol={*shows_protocol} {revealed} on_cause={open(ExplanationPath::with_cause)} {column} />

@@ -25,7 +25,7 @@ ui_base::texts! {
     omitted_lines: fn(usize) -> String = |count| format!("… {count} more"), |count| format!("… 还有 {count} 行");
     no_output: &'static str = "no output", "没有输出";
     does_not_happen: &'static str = "does not happen", "不再发生";
-    did_not_happen: &'static str = "did not happen", "原来没有";
+    did_not_happen: &'static str = "not at this point", "原来此处没有";
     not_run: &'static str = "not run", "没有运行";
     chance_note: &'static str =
         "Random delays differ after the change, so times and the member that answers can also differ by chance.",

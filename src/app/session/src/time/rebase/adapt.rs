@@ -16,9 +16,10 @@ sentences! {
     pub enum SkipReason;
 
     Rejected(why: Refusal) "{why}";
+    FaultDoesNotApply "its fault does not apply to the cluster as it is now", "这个故障对此刻的集群不适用";
     NamesMessage "it names a message of the original run", "它指定的是原来那次运行中的一条消息";
     CommandHasEnded "its command is no longer waiting for it", "它所属的命令已经不再等待它";
-    IdWasNotCreated "its lease or member was not created", "它用到的租约或成员没有被创建";
+    IdWasNotCreated "no command has returned the ID that it uses", "没有命令返回它要用的 ID";
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -203,7 +204,7 @@ impl Rebase {
             .scene
             .clone()
             .apply_faults(&faults)
-            .map_err(SkipReason::Rejected)
+            .map_err(|_| SkipReason::FaultDoesNotApply)
     }
 
     /// Whether the next original input injected a fault at once.

@@ -118,7 +118,7 @@ fn move_focus_with_arrows(event: KeyboardEvent) {
     };
     if browser::focus_adjacent(
         &event,
-        "button.entry__margin, .entry__what-if, .entry__why, button.tag[data-line]",
+        "button.entry__margin, .entry__what-if:not([data-quiet]), .entry__why, button.tag[data-line]",
         back,
     ) {
         event.prevent_default();

@@ -9,7 +9,7 @@ use ui_base::{
     components::{Button, Size, Variant},
     drawing::prose::render_prose,
     i18n::Strings,
-    platform::{browser, focus, keys::key_name},
+    platform::{announce::Announcement, browser, focus, keys::key_name},
 };
 use ui_host::host::StableHost;
 use units::Say as _;
@@ -126,9 +126,9 @@ pub(super) fn WhatIfEditor(
             if !original.is_empty() {
                 <p>{ strings.editor_help }</p>
                 <textarea ref={field} aria-label={strings.editor} rows={text.split('\n').count().clamp(2, ROWS_MAX).to_string()} value={(*text).clone()}
-                    spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off" {oninput} {onkeydown} />
+                    spellcheck="false" autocapitalize="off" autocorrect="off" autocomplete="off" {oninput} {onkeydown} />
             }
-            if let Some(error) = *error { <p role="alert">{ render_prose(&error.say(speech)) }</p> }
+            if let Some(error) = *error { <p class="what-if-editor__error">{ render_prose(&error.say(speech)) }<Announcement first=true text={error.say(speech)} /></p> }
             <div>
                 { for suggested.into_iter().map(|found| choice(render_prose(&found.label.say(speech)), found.text)) }
                 { choice(strings.leave_out.into(), String::new()) }
