@@ -18,7 +18,7 @@ const MAX_BYTES = 20_000_000;
 
 const COPIED = [
   /^(LICENSE|NOTICE|fonts\/.*)$/,
-  /^(etcd-scope|choice|figure|frame|confine|pictures|gorun)\.js$|^gorun_bg\.wasm$/,
+  /^(etcd-scope|choice|figure|frame|confine|editor|pictures|gorun)\.js$|^gorun_bg\.wasm$/,
   /^(boot|etcdscope|xz)(-\w+)?\.js$/,
   // The complete module, and the partial ones that a block starts on.
   /^etcdscope(-[\da-f]+)?(_bg\.wasm(\.xz)?|_embed_.*\.xz|_common_.*\.xz)$/,

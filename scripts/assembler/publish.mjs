@@ -92,7 +92,7 @@ writeFileSync(join(dist, "index.html"), kind.isSplit ? addManifest(dist, hosted,
 
 function alone() {
   const [choice, around] = [read("choice.js"), readFileSync(join(AROUND, "alone.js"), "utf8")];
-  const texts = Object.fromEntries([glue, "confine.js", "fetch.js", "frame.js", "gorun.js", "judge.js", "pictures.js", "view.js", "viewer.js"].map((it) => [it, read(it)]));
+  const texts = Object.fromEntries([glue, "confine.js", "editor.js", "fetch.js", "frame.js", "gorun.js", "judge.js", "pictures.js", "view.js", "viewer.js"].map((it) => [it, read(it)]));
   const heavy = files().filter((it) => /\.(wasm|story|script|gz|txt)$/.test(it));
   const pack = (file) => gzipSync(readFileSync(join(dist, file)), { level: kind.profile === "plain" ? 1 : 9 }).toString("base64");
   const packed = Object.fromEntries(heavy.map((it) => [it, pack(it)]));
@@ -118,7 +118,7 @@ function alone() {
 /** Only files whose names change with the build can be kept: those of the plain page don't. */
 function offline() {
   // These are asked for with the mark behind them (src/web/ui/src/boot.js).
-  const asked = /^(confine|fetch|frame|gorun|judge|pictures|view|viewer|worker)(\.js|_bg\.wasm)$/;
+  const asked = /^(confine|editor|fetch|frame|gorun|judge|pictures|view|viewer|worker)(\.js|_bg\.wasm)$/;
   const address = (it) => (asked.test(it) ? `${it}?${glue.replace(/\.js$/, "")}` : it);
   const wanted = files().filter((it) => !/^((errors|paper)\/.*\.html|lessons\/.*\.\w\w\.html|.*\/.*\.png|manual\/(playground|.*\.zh)\.webp|etcdscope\.html|sw\.js|.*\.mjs|.*\.screen\.json|.*\.xz|package\.json|LICENSE|NOTICE)$/.test(it));
   const kept = wanted.map((it) => [

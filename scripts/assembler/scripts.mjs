@@ -50,6 +50,7 @@ export default async function writeScripts({ output, options: { minify } }) {
     });
   await Promise.all([
     bundle({ entryPoints: CLASSIC_SCRIPTS, format: "iife", banner: { js: '"use strict";' } }),
+    bundle({ entryPoints: { editor: "editor/index.js" }, format: "esm", minify: true }),
     // An exported figure contains the source of `playFigure`, which should stay readable.
     bundle({ entryPoints: MODULES, format: "esm", minify: false }),
   ]);

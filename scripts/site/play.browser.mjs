@@ -66,9 +66,10 @@ async function playStep(id) {
   const pictures = [];
   for (const [index, card] of cards.entries())
     pictures.push(await capturePicture(card, card.dataset.picture ?? "", `${id}-${index}`));
-  const editor = document.querySelector("[data-picture=program] textarea");
+  const listing = document.querySelector("[data-picture=program] .code-listing")?.cloneNode(true);
+  if (listing instanceof Element) for (const note of listing.querySelectorAll("i")) note.remove();
   const name = document.querySelector("[data-picture=program] > h2")?.textContent ?? "";
-  const program = editor instanceof HTMLTextAreaElement ? { name, source: editor.value } : undefined;
+  const program = listing ? { name, source: (listing.textContent ?? "").slice(0, -1) } : undefined;
   return { pictures, blocks: transcript.blocks, program };
 }
 

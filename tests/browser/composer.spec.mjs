@@ -1,5 +1,6 @@
 // Composing a command: its preview, its choices and its repair.
 
+import { codeEditor } from "./editor.mjs";
 import { violations } from "./axe.mjs";
 import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
@@ -135,9 +136,9 @@ test("composer: Go's punctuation is repaired, and its escaped output is decoded"
   const user = await open(browser, appUrl, "&mode=playground");
   await user.goButton().click();
   const editor = user.page.locator(".learn-editor");
-  await editor
-    .locator("textarea")
-    .fill('package main\nimport "fmt"\nfunc main（） { fmt.Println(`（\\345\\274\\240）`) }');
+  await codeEditor(editor, "Source code").fill(
+    'package main\nimport "fmt"\nfunc main（） { fmt.Println(`（\\345\\274\\240）`) }',
+  );
   await editor.getByRole("button", { name: "Run", exact: true }).click();
   await user.button("Fix it").click();
   await editor.getByRole("button", { name: "Run", exact: true }).click();

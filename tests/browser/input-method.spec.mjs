@@ -1,5 +1,6 @@
 // Enter and Escape belong to an input method (IME) while it composes text, in every field.
 
+import { codeEditor } from "./editor.mjs";
 import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
@@ -31,11 +32,11 @@ test("input method: the catalog's search stays open", async ({ browser, appUrl }
 test("input method: the Go editor neither runs nor edits the program", async ({ browser, appUrl }) => {
   const user = await Learner.open(browser, appUrl, { query: "&mode=workbench" });
   await user.page.getByRole("tab", { name: "Program", exact: true }).click();
-  const code = textbox(user, "Source code");
+  const code = codeEditor(user.page, "Source code");
   const program = 'package main\nimport ("fmt"; "os")\nfunc main() { fmt.Println("got", os.Args[1]) }';
   await code.fill(program);
   await pressInInputMethod(code);
-  await expect(code).toHaveValue(program);
+  expect(await code.inputValue()).toBe(program);
   await textbox(user, "arguments").fill("ni");
   await pressInInputMethod(textbox(user, "arguments"));
   await textbox(user, "arguments").fill("nihao");
@@ -58,11 +59,11 @@ test("input method: the key filter, the find bar and vi keep their text", async 
 
   await user.prompt().fill("vi notes.txt");
   await user.prompt().press("Enter");
-  const line = textbox(user, "vi command line");
-  await line.waitFor({ state: "attached" });
+  const line = user.page.locator(".cm-vim-panel input");
+  await textbox(user, /notes.txt/).waitFor();
   await user.page.keyboard.type(":q");
   await pressInInputMethod(line);
-  await expect(line).toHaveValue(":q");
+  await expect(line).toHaveValue("q");
 });
 
 test("input method: a branch is not renamed yet", async ({ browser, appUrl }) => {

@@ -1,5 +1,6 @@
 // Working on the playground's pictures: the inspector, its actions, the look into the future, and scenes.
 
+import { codeEditor } from "./editor.mjs";
 import { violations } from "./axe.mjs";
 import { Learner } from "./learn.mjs";
 import { illegibleText } from "./legibility.mjs";
@@ -160,7 +161,7 @@ test("inspector: a member shows its Raft log, and its fault buttons act at once"
 
 test("scenes: one has a URL, survives a reload, can be undone, and keeps the Go code", async ({ browser, appUrl }) => {
   const user = await open(browser, appUrl, "&mode=playground");
-  const [title, code] = [user.page.getByRole("heading", { level: 1 }), user.page.locator("#program-text")];
+  const [title, code] = [user.page.getByRole("heading", { level: 1 }), codeEditor(user.page, /^(Source code|源代码)$/)];
   await user.enter("put mine kept", "OK");
   await user.goButton().click();
   await code.fill("// my program");
@@ -169,7 +170,7 @@ test("scenes: one has a URL, survives a reload, can be undone, and keeps the Go 
   await expect(user.page).toHaveURL(/scene=lock/);
   await expect(user.page.locator(".job__name")).toHaveText(["Lock holder A", "Lock waiter B", "Lock waiter C"]);
   await user.goButton().click();
-  await expect(code).toHaveValue("// my program");
+  await expect.poll(code.inputValue).toBe("// my program");
   await user.button("Close the Go editor").click();
 
   await user.page.reload();

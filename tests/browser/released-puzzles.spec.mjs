@@ -2,6 +2,7 @@
 
 import { readFileSync, readdirSync } from "node:fs";
 
+import { codeEditor } from "./editor.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
 const RECORDS = new URL("../data/puzzle-records/", import.meta.url);
@@ -20,6 +21,6 @@ for (const file of readdirSync(RECORDS).filter((name) => name.endsWith(".json"))
     await expect(page.getByTestId("puzzle-moves").locator("b")).toHaveCount(board.split("\t").filter(Boolean).length);
     await page.getByRole("button", { name: /^(Choose the fix|Other patches)$/ }).click();
     await page.getByRole("button", { name: "Write your own fix" }).click();
-    await expect(page.locator("#program-text")).toHaveValue(code);
+    await expect.poll(codeEditor(page, /^(Source code|源代码)$/).inputValue).toBe(code);
   });
 }

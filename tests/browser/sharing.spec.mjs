@@ -1,5 +1,6 @@
 // What the Share dialog promises, and the files that the app saves.
 
+import { codeEditor } from "./editor.mjs";
 import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
@@ -17,7 +18,7 @@ test("share: only a public link is promised to work for anyone", async ({ browse
 
 test("share: a saved file has a type for which phones keep its name", async ({ browser, appUrl }) => {
   const user = await Learner.open(browser, appUrl, { query: "&editor" });
-  await user.page.getByRole("textbox", { name: "Lesson text" }).fill("# 你好");
+  await codeEditor(user.page, "Lesson text").fill("# 你好");
   const pending = user.page.waitForEvent("download");
   await user.page.locator("[download='lesson.story']").click();
   const file = await fetch((await pending).url());

@@ -8,6 +8,7 @@ import { serveDist } from "../browser/browser.mjs";
 import { distPath } from "../browser/build.mjs";
 import { serveFaulty } from "../browser/faulty-host.mjs";
 import { clipboardVisits } from "./clipboard.mjs";
+import { editorVisits } from "./editor.mjs";
 
 const ROOT = new URL("../../", import.meta.url);
 const text = (path) => readFileSync(new URL(path, ROOT), "utf8");
@@ -260,6 +261,7 @@ export const visits = [
   ["a Go program", goProgram],
   ["a copied text is pasted", paste],
   ...clipboardVisits,
+  ...editorVisits,
   ["links and visits of earlier releases", released],
   ["a single file from a disk", disk],
 ];

@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
+import { codeEditor } from "../editor.mjs";
 import { expectError } from "../page-errors.mjs";
 import { Visitor } from "../visitor.mjs";
 
@@ -52,7 +53,7 @@ async function own(browser, base) {
   const trouble = visitor.byTestId("story").getByRole("alert");
   assert.match(await trouble.innerText(), /^Line 6: unknown condition to: write, for example/);
   // It is mended where it stands.
-  await visitor.page.getByRole("textbox", { name: "Lesson text" }).fill(LESSON);
+  await codeEditor(visitor.page, "Lesson text").fill(LESSON);
   await visitor.button("Check and open").click();
   await visitor.page.getByTestId("story").locator(".guide__top").getByText("My own lesson").waitFor();
   await run(visitor);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { codeEditor } from "../editor.mjs";
 import { violations } from "../axe.mjs";
 import { Student } from "../lessons.mjs";
 import { addFiles, download, rowsOf, summaryIs } from "../submissions.mjs";
@@ -69,9 +70,7 @@ async function task(browser, base) {
 
 async function ownPuzzle(browser, base) {
   const user = await Student.open(browser, base, { query: "&editor" });
-  await user.page
-    .getByRole("textbox", { name: "Lesson text" })
-    .fill("title T\nstep\ntitle S\n$ etcdctl put a 1\nexpect printed OK\n");
+  await codeEditor(user.page, "Lesson text").fill("title T\nstep\ntitle S\n$ etcdctl put a 1\nexpect printed OK\n");
   assert.match(await user.byTestId("weak-checks").innerText(), /^Line 5: .* with echo/);
   await user.button("New puzzle").click();
   await user.button("Assign as homework").click();

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 
+import { codeEditor } from "../editor.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const LAPTOP = { lang: "zh", viewport: { width: 1366, height: 768 } };
@@ -35,12 +36,12 @@ async function speaks(browser, base) {
   // Nobody has opened the editor yet.
   await visitor.types("go run lock.go", "worker 1 数到 1", "worker 2 数到 2", "worker 3 数到 3", "总数 3");
   await program(visitor, "discovery.go");
-  const field = visitor.page.getByRole("textbox", { name: "源代码", exact: true });
+  const field = codeEditor(visitor.page, "源代码");
   const says = (wanted) => visitor.until(async () => wanted.test(await field.inputValue()), `no ${wanted}`);
   await says(/^\/\/ 服务发现/);
   await visitor.page.locator("[data-act=language]").first().click();
   visitor.speaks("en");
-  const english = visitor.page.getByRole("textbox", { name: "Source code", exact: true });
+  const english = codeEditor(visitor.page, "Source code");
   await visitor.until(async () => /^\/\/ Service discovery/.test(await english.inputValue()), "it stays Chinese");
   // What ran is a file of the visit.
   await visitor.page.locator("select.program-name").selectOption("lock.go");
@@ -77,7 +78,7 @@ async function stepsOne(browser, base) {
   const shells = await visitor.shellChips().count();
   await runs.filter({ hasText: / a$/ }).click();
   await visitor.button("逐行").click();
-  await page.locator("#program-now").waitFor();
+  await page.locator(".code-line[data-at=now]").waitFor();
   assert.equal(await visitor.shellChips().count(), shells, "a step began another program");
   assert.equal(await runs.count(), 2);
   await visitor.button("停止").click();
@@ -107,7 +108,7 @@ async function smallPanes(browser, base) {
   const before = await box(run);
   await page.locator(".code").hover();
   await page.mouse.wheel(0, 900);
-  const scrolled = () => page.locator(".code").evaluate((it) => it.scrollTop > 0);
+  const scrolled = () => page.locator(".cm-scroller").evaluate((it) => it.scrollTop > 0);
   await visitor.until(scrolled, "the text does not scroll");
   assert.equal((await box(run)).top, before.top, "the buttons went with the text");
 

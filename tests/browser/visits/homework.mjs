@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { codeEditor } from "../editor.mjs";
 import { violations } from "../axe.mjs";
 import { PHONE, Student } from "../lessons.mjs";
 import { addFiles, download, openTab, rowsOf, summaryIs } from "../submissions.mjs";
@@ -25,7 +26,7 @@ async function assignAndCollect(browser, base) {
   await teacher.enter("etcdctl get tea --print-value-only", "green");
   await teacher.share("Lesson");
   await teacher.button("Turn this session into a lesson").click();
-  const field = teacher.page.getByRole("textbox", { name: "Lesson text" });
+  const field = codeEditor(teacher.page, "Lesson text");
   const draft = await field.inputValue();
   assert.match(draft, /\$ etcdctl put tea green\nexpect put tea = green\n[^]*expect printed green\n/);
   await field.fill(draft.replaceAll(/^# (ask|choice)/gm, "$1").replace(/A wrong answer.*/, "A wrong answer"));
@@ -75,7 +76,7 @@ async function assignAndCollect(browser, base) {
   await student.page.locator("[data-act=hand-in]").click();
   await student.page.getByText("Steps done: 0 of 2. Questions answered: 0 of 1.").waitFor();
   await student.page.goto(`${base}?lang=en&editor`);
-  assert.doesNotMatch(await student.page.getByRole("textbox", { name: "Lesson text" }).inputValue(), /A wrong answer/);
+  assert.doesNotMatch(await codeEditor(student.page, "Lesson text").inputValue(), /A wrong answer/);
   await student.leave();
 
   await teacher.page.goto(`${base}?lang=en&submissions`);
@@ -122,7 +123,7 @@ async function correctedVersions(browser, base) {
   const handIn = async (name, title, [right, wrong]) => {
     await teacher.page.goto(`${base}?lang=en&editor`);
     const step = `step\ntitle Write\nsay Go.\n$ put a 1\nexpect put a = 1\nask Is it safe?\nchoice ${right}\nchoice ${wrong}\n`;
-    await teacher.page.getByRole("textbox", { name: "Lesson text" }).fill(`format 7\ntitle ${title}\n${step}`);
+    await codeEditor(teacher.page, "Lesson text").fill(`format 7\ntitle ${title}\n${step}`);
     await teacher.byTestId("lesson-preview").getByText("Is it safe?").waitFor();
     await teacher.button("Assign as homework").click();
     const student = await Student.open(browser, base, CLIPBOARD);
@@ -192,7 +193,7 @@ async function lessonsWithResources(browser, base) {
 
 async function editor(browser, base) {
   const author = await Student.open(browser, base, { query: "&editor" });
-  const field = author.page.getByRole("textbox", { name: "Lesson text" });
+  const field = codeEditor(author.page, "Lesson text");
   assert.ok((await field.boundingBox()).width > 600);
   const text = "title Mine\nstep\ntitle One\n$ etcdctl put a 1\nexpect put b\n";
   await field.fill(text);

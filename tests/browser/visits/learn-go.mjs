@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { codeEditor } from "../editor.mjs";
 import { PHONE, Student } from "../lessons.mjs";
 
 /** The shapes in which articles print Go, each with a line of its output. */
@@ -32,8 +33,7 @@ async function pastedSnippets(browser, base) {
   }
   await student.enter("etcdctl put hello world", "OK");
   await student.printed("got 1");
-  for (const panel of [".code", ".terminal", ".store", ".learn-cluster"])
-    assert.equal(await student.inView(panel), 1, panel);
+  for (const panel of [".code", ".terminal", ".store"]) assert.equal(await student.inView(panel), 1, panel);
   await student.leave();
 }
 
@@ -59,13 +59,14 @@ async function editedLesson(browser, base) {
   const student = await Student.open(browser, base, { query: "&lesson=article" });
   await student.page.locator(".code-line", { hasText: "/services/" }).waitFor();
   await student.page.getByText("Edit", { exact: true }).click();
-  const source = student.page.getByRole("textbox", { name: "Source code" });
+  const source = codeEditor(student.page, "Source code");
   const edit = async (from, to) => source.fill((await source.inputValue()).replace(from, to));
   await edit("cli.Get", "cli.Gte");
   await student.mainButton().click();
   await student.page
-    .locator(".program-note")
+    .locator(".program-errors")
     .getByText(/^line 13: /)
+    .first()
     .waitFor();
   await student.button("Reset example").click();
   await student.button("Reset example").waitFor({ state: "hidden" });
@@ -81,7 +82,7 @@ async function editedLesson(browser, base) {
 async function badgeOnPhone(browser, base) {
   const student = await Student.open(browser, base, { query: "&lesson=go-connect", viewport: PHONE });
   await student.finishStep();
-  await student.page.locator(".code-effects").getByText("line 27: created revision 2").waitFor();
+  await student.page.locator(".code-effect").getByText("created revision 2").waitFor();
   assert.ok(await student.byTestId("program-code").evaluate((code) => code.scrollWidth <= code.clientWidth));
   await student.leave();
 }
@@ -90,5 +91,5 @@ export const visits = [
   ["Go in Learn: a lesson's program can be edited and run", editedLesson],
   ["Go in Learn: pasted snippets run", pastedSnippets, { full: true }],
   ["Go in Learn: a paste outside the prompt and a button open the editor", waysIn, { full: true }],
-  ["Go in Learn: a phone wraps the code and lists outcomes below it", badgeOnPhone, { full: true }],
+  ["Go in Learn: a phone wraps the code and shows outcomes in it", badgeOnPhone, { full: true }],
 ];

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { codeEditor } from "../editor.mjs";
 import { violations } from "../axe.mjs";
 import { LECTURES, Lecturer, PROJECTORS } from "../lecturer.mjs";
 import { Student } from "../lessons.mjs";
@@ -124,7 +125,7 @@ async function ownParts(browser, base) {
   const [teacher] = await open(browser, base, "&editor", { permissions: ["clipboard-read", "clipboard-write"] });
   const { page } = teacher;
   await teacher.button("New task").click();
-  await page.getByRole("textbox", { name: "Lesson text" }).pressSequentially("# mine\n");
+  await codeEditor(page, "Lesson text").pressSequentially("# mine\n");
   await page.goto(`${base}?lang=en&mode=playground&members=5`);
   await teacher.enter("sim kill infra2; etcdctl put price 10", "OK");
   await teacher.chooseFromMenu("My work");

@@ -2,11 +2,12 @@
 
 import assert from "node:assert/strict";
 
+import { codeEditor } from "../editor.mjs";
 import { violations } from "../axe.mjs";
 import { Student } from "../lessons.mjs";
 import { download } from "../submissions.mjs";
 
-const editorOf = (page) => page.getByRole("textbox", { name: "Lesson text" });
+const editorOf = (page) => codeEditor(page, "Lesson text");
 const exercise = (title) =>
   `title ${title}\nstep\ntitle One\nsay ${"Write a key. ".repeat(9)}\n$ put a 1\nexpect put a\n`;
 const titles = (user, kind) => user.byTestId(`work-${kind}`).locator(".text-label").allInnerTexts();

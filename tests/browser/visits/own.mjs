@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
+import { codeEditor } from "../editor.mjs";
 import { ROOT } from "../browser.mjs";
 import { allowError, expectError } from "../page-errors.mjs";
 import { Visitor } from "../visitor.mjs";
@@ -24,7 +25,7 @@ const refused = (lang, names) => async (browser, base) => {
   const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
   await visitor.openLessons();
   const lesson = visitor.byTestId("story");
-  const field = lesson.getByRole("textbox", { name: words.text });
+  const field = codeEditor(lesson, words.text);
   const alert = lesson.getByRole("alert");
   for (const name of names) {
     const text = mistaken(name);
@@ -75,7 +76,7 @@ const understood = (lang) => async (browser, base) => {
   assert.equal(await lesson.locator("label[data-right=true]").innerText(), "Two");
   assert.equal(await visitor.byTestId("step-1").getAttribute("data-state"), "current");
   await visitor.button(words.edit).click();
-  const field = lesson.getByRole("textbox", { name: words.text });
+  const field = codeEditor(lesson, words.text);
   assert.equal(await field.inputValue(), THOUGHT);
   await visitor.leave();
 };

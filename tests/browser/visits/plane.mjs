@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
+import { codeEditor } from "../editor.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const SHOWN = "--endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt "
@@ -45,7 +46,7 @@ const exam = (lang, options) => async (browser, base) => {
   await visitor.prompt().focus();
   await visitor.page.keyboard.type(`vi ${MANIFEST}`);
   await visitor.page.keyboard.press("Enter");
-  const editor = visitor.page.getByRole("textbox", { name: MANIFEST });
+  const editor = codeEditor(visitor.page, MANIFEST);
   await editor.waitFor();
   const text = await editor.inputValue();
   const wanted = text.replace("path: /var/lib/etcd\n", "path: /var/lib/b\n");

@@ -116,7 +116,7 @@ async function largeTerminal(browser, base) {
     await student.page.locator(".pictures[data-large-terminal=true]").waitFor({ state: "attached" });
     await student.page.locator("#command").fill("vi /etc/kubernetes/manifests/etcd.yaml");
     await student.page.keyboard.press("Enter");
-    const lines = await student.page.locator(".editor textarea").evaluate((field) => {
+    const lines = await student.page.locator(".editor .code").evaluate((field) => {
       const [box, shell] = [field, field.closest(".terminal")].map((it) => it.getBoundingClientRect());
       return (
         (Math.min(box.bottom, shell.bottom) - Math.max(box.top, shell.top)) /

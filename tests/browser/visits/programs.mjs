@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
+import { codeEditor } from "../editor.mjs";
 import { ROOT } from "../browser.mjs";
 import { Visitor } from "../visitor.mjs";
 
@@ -37,9 +38,9 @@ async function opened(browser, base, options) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench", ...options });
   const { page } = visitor;
   await page.getByRole("tab", { name: "Program", exact: true }).click();
-  const field = page.getByRole("textbox", { name: "Source code", exact: true });
+  const field = codeEditor(page, "Source code");
   await field.waitFor();
-  const now = page.locator("#program-now");
+  const now = page.locator(".code-line[data-at=now]");
   const stands = async (wanted) => {
     let last = "";
     const looks = async () => ((last = (await now.count()) ? await now.innerText() : ""), wanted.test(last));
@@ -67,7 +68,7 @@ func main() {
 	}
 }
 `);
-  const line = visitor.button("Line");
+  const line = visitor.button("Step over");
   await line.click();
   await stands(/cli, _ := clientv3.New/);
   await line.click();
@@ -76,6 +77,7 @@ func main() {
   // Its member dies between two lines: the call finds nobody.
   await visitor.exec("sim kill infra1");
   await line.click();
+  await visitor.button("Calls to etcd").click();
   await page.locator(".program-calls li", { hasText: "no response yet" }).waitFor();
   await visitor.button("Stop").click();
   await visitor.until(async () => (await visitor.shellState()) === "idle", "it does not stop");
@@ -110,7 +112,7 @@ func PutKey(key string, value string) {
   assert.match(await field.inputValue(), /Added automatically: a Go program needs a main function\.\nfunc main\(\) \{\n\tPutKey\("hello", "world"\)/);
 
   // What lies beneath its call.
-  await page.locator(".program-calls li button").first().click();
+  await page.locator(".code-effect", { hasText: "created revision 2" }).click();
   const beneath = visitor.byTestId("beneath");
   const text = await beneath.innerText();
   for (const part of ["clientv3.KV", 'Op{t: tPut key: "hello" val: "world"}', "infra1", "etcdserverpb.KV/Put", "#9", "rev 2", "PrevKv:<nil>"]) {
@@ -120,8 +122,8 @@ func PutKey(key string, value string) {
   const wrong = (await field.inputValue()).replace("fmt.Println(resp.Header.Revision, err)", "x := err");
   await field.fill(wrong);
   await visitor.button("Run").click();
-  const line = page.locator(".code-line", { hasText: "x := err" });
-  await visitor.until(async () => (await line.innerText()).includes("declared and not used: x"), "no mistake is shown");
+  await page.locator(".program-errors").getByText("declared and not used: x").waitFor();
+  await page.locator(".code-line[data-at=wrong]", { hasText: "x := err" }).waitFor();
 
   await page.reload();
   await visitor.settled();
@@ -200,7 +202,7 @@ const pasted = (lang) => async (browser, base) => {
   const text = 'package main\n\nimport "fmt"\n\nfunc main() {\n\tfmt.Println("one")\n}\n';
   await visitor.paste(text);
   await page.getByText(words.says).waitFor();
-  const field = page.getByRole("textbox", { name: words.text, exact: true });
+  const field = codeEditor(page, words.text);
   await field.waitFor();
   assert.equal(await field.inputValue(), text);
   await visitor.types("go run main.go", "one");

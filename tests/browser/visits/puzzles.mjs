@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { codeEditor } from "../editor.mjs";
 import { violations } from "../axe.mjs";
 import { PHONE } from "../lessons.mjs";
 import { LEVELS, Puzzler, levelText, solutionOf } from "../puzzles.mjs";
@@ -91,7 +92,7 @@ async function triesFixes(browser, base) {
     [right, "does not prove"],
   ]) {
     if (code.includes("runOnceIf")) await user.button("Edit the code").click();
-    await user.page.locator("#program-text").fill(code);
+    await codeEditor(user.page, /^(Source code|源代码)$/).fill(code);
     await user.button("Run the attacks").click();
     await user.message(result);
   }

@@ -49,11 +49,6 @@ func main() {
 }
 `;
 
-const box = (locator) => locator.evaluate((it) => {
-  const { left, right, top, bottom, height } = it.getBoundingClientRect();
-  return { left, right, top, bottom, height };
-});
-
 async function pasted(browser, base, options) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench", ...options });
   await visitor.paste(SERVICE);
@@ -71,31 +66,6 @@ async function words(browser, base) {
     assert.ok(hidden <= 0, `${hidden} pixels of it are out of sight`);
     await visitor.leave();
   }
-}
-
-/** A long listing gets the cluster's place, which goes on in sight; a button brings all back. */
-async function room(browser, base) {
-  const visitor = await pasted(browser, base, LAPTOP);
-  const { page } = visitor;
-  const lines = async () => Math.floor((await box(visitor.byTestId("program-code"))).height / 20);
-  await visitor.until(async () => (await lines()) >= 15, "the editor stays small");
-  const [stage, shell] = [await box(visitor.byTestId("stage")), await box(visitor.byTestId("terminal"))];
-  assert.ok(stage.height > 150 && stage.bottom <= shell.top + 1, "the cluster isn't above the terminal");
-  assert.ok(shell.height > 250, "the terminal stays small");
-  // The line between is still there to be moved.
-  const seam = page.locator("[data-seam=side]");
-  const { left, top } = await box(seam);
-  await page.mouse.move(left, top + 100);
-  await page.mouse.down();
-  await page.mouse.move(left - 60, top + 100, { steps: 3 });
-  await page.mouse.up();
-  assert.ok(Math.abs((await box(seam)).left - left + 60) < 8, "the seam goes elsewhere");
-  await visitor.button("Restore size").click();
-  await visitor.until(async () => (await lines()) < 15, "it stays in the middle");
-  assert.ok(await page.locator(".log").isVisible());
-  await visitor.button("Larger").click();
-  await visitor.until(async () => (await lines()) >= 15, "it doesn't come again");
-  await visitor.leave();
 }
 
 /** Three runs: their chips say who is who, all look well, and a reload leaves them in sight. */
@@ -130,8 +100,8 @@ async function three(browser, base) {
 async function values(browser, base) {
   const visitor = await pasted(browser, base, LAPTOP);
   const { page } = visitor;
-  const line = visitor.button("Line");
-  const now = page.locator("#program-now");
+  const line = visitor.button("Step over");
+  const now = page.locator(".code-line[data-at=now]");
   await visitor.until(async () => {
     await line.click();
     await visitor.keepDrawing(100);
@@ -153,7 +123,6 @@ async function values(browser, base) {
 
 export const visits = [
   ["a program's arguments are read whole, on a telephone too", words],
-  ["a long program gets room beside its cluster", room, { full: true }],
   ["three runs of a program look well, say who they are, and are there after a reload", three, { full: true }],
   ["a program's values don't cover its code", values, { full: true }],
 ];

@@ -72,5 +72,5 @@ fn the_console_shows_jobs_as_chips_and_both_languages_name_them() {
         ["Renewing lease A", "Watching /svc"]
     );
     let chinese = user.screen_in(ui_base::i18n::Language::Zh);
-    assert_eq!(chinese.texts(".job__name"), ["续约 A", "监听 /svc"]);
+    assert_eq!(chinese.texts(".job__name"), ["为租约 A 续约", "监听 /svc"]);
 }

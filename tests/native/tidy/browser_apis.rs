@@ -55,7 +55,13 @@ fn find_bypasses(path: &str, text: &str) -> Vec<String> {
         let is_script = std::path::Path::new(path)
             .extension()
             .is_some_and(|extension| extension == "js");
-        if is_script && names_enter && (!text.contains("keyName(") || code.contains(".key ")) {
+        // CodeMirror skips an input method's keys itself.
+        let is_editor = path.contains("ui/src/editor/");
+        if is_script
+            && !is_editor
+            && names_enter
+            && (!text.contains("keyName(") || code.contains(".key "))
+        {
             found.push(format!("{path}:{number}: {KEY_ADVICE}"));
         }
         if contains(&["spellcheck=\"false\""]) && !is_in_tag_with_phone_attributes(text, number) {

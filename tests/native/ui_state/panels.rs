@@ -69,10 +69,4 @@ fn tapping_a_visible_panel_maximizes_it_and_tapping_again_restores_all() {
     assert!(!folded.visible_panels(shape).contains(&PanelId::Inspector));
     let back = folded.after_tap(PanelId::Inspector, shape);
     assert!(back.visible_panels(shape).contains(&PanelId::Inspector));
-    let middle =
-        PanelLayout::from_storage_string(&folded.toggle_inspector_centered().to_storage_string());
-    assert!(!middle.visible_panels(shape).contains(&PanelId::Log));
-    assert!(middle.visible_panels(shape).contains(&PanelId::Inspector));
-    let log = middle.after_tap(PanelId::Log, shape);
-    assert!(log.visible_panels(shape).contains(&PanelId::Log));
 }

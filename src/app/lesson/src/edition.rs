@@ -39,7 +39,7 @@ earlier_editions! {
     "core-locks" 1;
     "core-partitions" 1 2;
     "core-redis" 1 2;
-    "core-revisions" 1 2;
+    "core-revisions" 1 2 3;
     "core-transactions" 1;
     "core-watches" 1 2;
     "damaged" 1;

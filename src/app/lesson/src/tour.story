@@ -191,7 +191,7 @@ show cluster
 title en “Vote for me”
 title zh “请投我一票”
 say en $CANDIDATE starts an **election**: it votes for itself and asks the others. A server votes only for a candidate whose data is at least as new as its own.
-say zh $CANDIDATE 发起**选举**：先投自己一票，再向其他服务器拉票。Candidate 的数据不能比投票方旧，否则会被拒绝。
+say zh $CANDIDATE 发起**选举**：先投自己一票，再向其他服务器拉票。候选者（Candidate）的数据不能比投票方旧，否则会被拒绝。
 while role * candidate
 button en Count the votes
 button zh 看投票结果

@@ -6,6 +6,8 @@ use units::Micros;
 /// The simulated time that each command gets. A command on a healthy cluster needs a few milliseconds.
 const TIME_PER_COMMAND: Micros = Micros::from_ms(100);
 
+const TIME_PER_LOOP: Micros = Micros::from_secs(1);
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PlaygroundScene {
     Config,
@@ -15,10 +17,12 @@ pub enum PlaygroundScene {
     Election,
     Queue,
     Balancing,
+    /// The state in which the Go tutorial that this project started from runs its code.
+    Tutorial,
 }
 
 impl PlaygroundScene {
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Config,
         Self::Discovery,
         Self::Lock,
@@ -26,6 +30,7 @@ impl PlaygroundScene {
         Self::Election,
         Self::Queue,
         Self::Balancing,
+        Self::Tutorial,
     ];
 
     /// Returns the value of the URL parameter `scene`.
@@ -38,6 +43,7 @@ impl PlaygroundScene {
             Self::Election => "election",
             Self::Queue => "queue",
             Self::Balancing => "balancing",
+            Self::Tutorial => "go-tutorial",
         }
     }
 
@@ -96,6 +102,19 @@ impl PlaygroundScene {
                 put /load/web-3 140
                 get /load/ --prefix --sort-by=VALUE --order=ASCEND --limit=1"
             }
+            Self::Tutorial => {
+                "put counter 1 >/dev/null; for n in $(seq 2 18); do etcdctl put counter $n >/dev/null; done
+                put hello one
+                put hello two"
+            }
+        }
+    }
+
+    /// Returns the name of the built-in program that the scene opens in the Go editor.
+    pub const fn program(self) -> Option<&'static str> {
+        match self {
+            Self::Tutorial => Some("client-tutorial.go"),
+            _ => None,
         }
     }
 
@@ -124,8 +143,12 @@ impl PlaygroundScene {
                 }
                 None => (FIRST_SHELL.to_owned(), format!("etcdctl {line}")),
             };
+            let is_loop = line.ends_with("done");
             session.apply_input(Input::Submit { shell, line })?;
             session.advance(TIME_PER_COMMAND);
+            if is_loop {
+                session.advance(TIME_PER_LOOP);
+            }
         }
         Ok(session)
     }

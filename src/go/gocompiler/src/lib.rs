@@ -17,6 +17,7 @@ mod parse;
 mod scan;
 mod show;
 mod snippet;
+mod statements;
 mod syntax;
 mod token;
 mod type_names;
@@ -24,7 +25,7 @@ mod types;
 
 #[doc(hidden)]
 pub use compat::root::*;
-pub use completion::{completions, declared_variables, infer_imports, trim_statement};
+pub use completion::{complete_member, completions};
 pub use editor::{Highlight, highlight, with_generated_main};
 pub use export::{import_paths, rewrite_for_real_etcd};
 pub use format::format_source;
@@ -32,6 +33,7 @@ use gomachine::code::Code;
 pub use library::{
     PACKAGE_ALTERNATIVES, SUPPORTED_PACKAGES_INTRO, package_loader, third_party_packages,
 };
+pub use statements::{declared_variables, infer_imports, trim_statement};
 
 use check::Checker;
 use emit::Emitter;

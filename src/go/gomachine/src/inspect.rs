@@ -59,9 +59,9 @@ pub struct VariableSnapshot {
 /// The maximum number of goroutines in a snapshot.
 const MAX_SNAPSHOT_GOROUTINES: usize = 50;
 /// The maximum length of a formatted value, in characters.
-const MAX_VALUE_CHARS: usize = 100;
+const MAX_VALUE_CHARS: usize = 1_000;
 /// The number of nesting levels of a value that are formatted. Deeper levels appear as an ellipsis.
-const MAX_VALUE_DEPTH: u32 = 4;
+const MAX_VALUE_DEPTH: u32 = 5;
 
 /// Returns the source line of the instruction just before index `step`. For a frame's next
 /// instruction index, this is the line that the frame last executed. Returns `None` for library
@@ -81,6 +81,11 @@ impl Machine {
         else {
             return false;
         };
+        if !self.breakpoint_lines.is_empty()
+            && !self.breakpoint_lines.contains(&self.current_user_line())
+        {
+            return false;
+        }
         breakpoint.at.is_none_or(|(goroutine_id, depth)| {
             let is_alive =
                 self.current.id == goroutine_id || self.goroutines.contains_key(&goroutine_id);
@@ -103,6 +108,12 @@ impl Machine {
             reached: self.breakpoint.is_none(),
             routines: snapshots.take(MAX_SNAPSHOT_GOROUTINES).collect(),
         }
+    }
+
+    /// Restricts the next [`Self::inspect_at`] to these source lines.
+    #[doc(hidden)]
+    pub fn pause_only_at(&mut self, source_lines: &[u32]) {
+        self.breakpoint_lines = source_lines.to_vec();
     }
 
     /// Returns the current line of the innermost user function. If there is none, returns the user
@@ -304,9 +315,26 @@ impl Machine {
         }
         out.push('{');
         let mut first = true;
-        for (field, value) in ty.fields.iter().zip(fields) {
+        let is_library = !ty.name.starts_with("main.") && ty.name.contains('.');
+        let has_exported = ty
+            .fields
+            .iter()
+            .any(|field| field.name.starts_with(char::is_uppercase));
+        let mut fields: Vec<_> = ty.fields.iter().zip(fields).collect();
+        // What a response is about comes before its header, and the header's revision before its IDs.
+        fields.sort_by_key(|(field, _)| {
+            is_library
+                && (field.name.ends_with("Header")
+                    || ["ClusterId", "MemberId"].contains(&field.name.as_str()))
+        });
+        for (field, value) in fields {
             let zero = self.code.types[field.ty as usize].zero;
-            if *value == self.code.constants[zero as usize] || field.name.starts_with("XXX") {
+            let is_hidden =
+                is_library && has_exported && !field.name.starts_with(char::is_uppercase);
+            if *value == self.code.constants[zero as usize]
+                || field.name.starts_with("XXX")
+                || is_hidden
+            {
                 continue;
             }
             if !std::mem::take(&mut first) {

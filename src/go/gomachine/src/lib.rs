@@ -119,6 +119,8 @@ pub struct Machine {
     batches_without_blocking: u64,
     /// The point at which execution pauses for inspection, if any.
     breakpoint: Option<Breakpoint>,
+    /// The source lines at which `breakpoint` may pause. Empty stands for all.
+    breakpoint_lines: Vec<u32>,
 }
 
 impl Machine {
@@ -150,6 +152,7 @@ impl Machine {
             exit_code: None,
             batches_without_blocking: 0,
             breakpoint: None,
+            breakpoint_lines: Vec::new(),
         };
         machine.spawn(&value::Closure::new(start, Vec::new()), Vec::new());
         machine

@@ -33,7 +33,7 @@ use requests::StdinState;
 use units::{InputFormat, Micros, StateHash};
 
 pub use gocompiler::{
-    Highlight, MISSING, completions, format_source, highlight, with_generated_main,
+    Highlight, MISSING, complete_member, completions, format_source, highlight, with_generated_main,
 };
 pub use gomachine::{
     Breakpoint, DebugSnapshot, ExecutionBatch, GoroutineSnapshot, HostRequest, Machine,
@@ -42,6 +42,7 @@ pub use gomachine::{
 pub use home::{export_files, export_zip};
 pub use local::{compile_errors, create_machine, start_in_process};
 pub use samples::{LESSON_PROGRAMS, SAMPLES, built_in_programs, translate_sample_to_chinese};
+pub use shell_line::complete_program;
 #[doc(hidden)]
 pub use shell_variables::GO_VARIABLES_FILE;
 pub use state::{
@@ -339,6 +340,24 @@ impl GoProgram {
                 .state
                 .look(to_nanoseconds(now), None, Breakpoint { lines: 0, at }),
         }
+    }
+
+    /// Returns the first Unix time from `from` on at which the lines that the VM has already executed start
+    /// one of `source_lines`.
+    #[doc(hidden)]
+    pub fn next_breakpoint_time(&self, from: Micros, source_lines: &[u32]) -> Option<Micros> {
+        let (batch, skipped) = (
+            &*self.batch,
+            self.lines_executed_at(from)
+                .filter(|_| !source_lines.is_empty())?,
+        );
+        let lines = batch.initial_state.lines_until(
+            to_nanoseconds(batch.started_at),
+            batch.input.as_ref(),
+            skipped,
+            source_lines,
+        )?;
+        Some(batch.started_at + Micros(lines.into()))
     }
 
     /// Returns the time after `since` at which a goroutine reaches its next source line, for

@@ -93,6 +93,27 @@ impl Program for Machine {
         deliver_input(&mut copy, clock, heard);
         Self::inspect_at(copy, until)
     }
+
+    fn lines_until(
+        &self,
+        clock: i64,
+        heard: Option<&ProgramInput>,
+        skipped: u32,
+        source_lines: &[u32],
+    ) -> Option<u32> {
+        let mut copy = self.clone();
+        copy.pause_only_at(source_lines);
+        let snapshot = Program::look(
+            &copy,
+            clock,
+            heard,
+            Breakpoint {
+                lines: skipped,
+                at: None,
+            },
+        );
+        snapshot.reached.then_some(snapshot.lines)
+    }
 }
 
 fn deliver_input(machine: &mut Machine, clock: i64, input: Option<&ProgramInput>) {

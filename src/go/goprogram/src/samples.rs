@@ -64,7 +64,7 @@ macro_rules! client_programs {
 /// The programs of the clientv3 lesson, which share their imports and helper functions.
 const CLIENT_PROGRAMS: &[(&str, &str)] = client_programs!(
     "prefix" "status" "timeout" "put" "lease" "get" "history" "delete" "watch" "replay" "events"
-    "compacted"
+    "compacted" "tutorial"
 );
 
 /// The program that the learner repairs in the course's Go lesson.

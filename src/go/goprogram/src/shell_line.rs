@@ -36,6 +36,37 @@ fn strip_tutorial_prefixes(line: &str) -> &str {
     line.strip_prefix("src.").unwrap_or(line)
 }
 
+/// Like [`gocompiler::with_generated_main`]. Lines that call the tutorial's functions also get those.
+#[doc(hidden)]
+pub fn complete_program(text: &str, comment: &str) -> Option<String> {
+    let is_call = |line: &str| {
+        TUTORIAL_FUNCTIONS
+            .iter()
+            .any(|name| strip_tutorial_prefixes(line).starts_with(name))
+    };
+    if text
+        .lines()
+        .any(|line| line.starts_with("func ") || line.starts_with("package "))
+        || !text.lines().any(is_call)
+    {
+        return gocompiler::with_generated_main(text, comment);
+    }
+    let body: String = text
+        .lines()
+        .flat_map(|line| {
+            [
+                "\t".to_owned(),
+                line.trim().replacen("src.", "", usize::from(is_call(line))),
+                "\n".to_owned(),
+            ]
+        })
+        .collect();
+    gocompiler::with_generated_main(
+        &format!("func main() {{\n{body}}}\n{TUTORIAL_SOURCE}"),
+        comment,
+    )
+}
+
 /// Returns the right-hand side of an assignment such as `resp, err := …`. Any other line is
 /// returned unchanged.
 fn strip_assignment(line: &str) -> &str {

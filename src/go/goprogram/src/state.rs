@@ -107,6 +107,19 @@ pub trait Program: Debug + Send + Sync {
     /// Resumes a copy of the program as `go_on` would, and returns a snapshot of the goroutines at
     /// the breakpoint `until`. The program itself is unchanged.
     fn look(&self, clock: i64, heard: Option<&ProgramInput>, until: Breakpoint) -> DebugSnapshot;
+
+    /// Resumes a copy as [`Self::look`] does. Returns the number of lines that it executes before it starts one
+    /// of `source_lines`, if it does so after at least `skipped` lines.
+    #[doc(hidden)]
+    fn lines_until(
+        &self,
+        _clock: i64,
+        _heard: Option<&ProgramInput>,
+        _skipped: u32,
+        _source_lines: &[u32],
+    ) -> Option<u32> {
+        None
+    }
 }
 
 /// A function that compiles and starts a program, or returns its compile errors. It returns `None`

@@ -38,7 +38,27 @@ pub fn extract_go_source(text: &str) -> Option<String> {
         let is_statement =
             first.starts_with("cli.") || assigns.is_some_and(|(names, _)| is_name_list(names));
         let uses_client = text.contains("cli.") || text.contains("clientv3.");
-        (is_statement && uses_client && text.contains('(')).then(|| lines.join("\n") + "\n")
+        let is_go = (is_statement && uses_client && text.contains('(')) || is_go_call(first);
+        is_go.then(|| lines.join("\n") + "\n")
+    })
+}
+
+/// Whether a line is a call of an exported function, such as `src.GetKey("hello")`. No shell accepts that.
+fn is_go_call(line: &str) -> bool {
+    let line = line.split(" //").next().unwrap_or_default().trim_end();
+    let callee = line
+        .trim_start_matches("go ")
+        .split_once('(')
+        .filter(|(_, rest)| rest.ends_with(')'));
+    callee.is_some_and(|(name, _)| {
+        let is_exported = name
+            .rsplit('.')
+            .next()
+            .is_some_and(|last| last.starts_with(|ch: char| ch.is_ascii_uppercase()));
+        is_exported
+            && name
+                .split('.')
+                .all(|part| is_package_name(part) && !part.contains(' '))
     })
 }
 
@@ -59,7 +79,26 @@ fn is_package_name(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::extract_go_program;
+    use super::{extract_go_program, extract_go_source};
+
+    #[test]
+    fn a_call_of_an_exported_function_is_go() {
+        for text in [
+            "src.GetKeyByVersion(\"hello\", 20)\nsrc.GetKeyByVersion(\"hello\", 21)",
+            "go src.WatchKey(\"a\") // x",
+            "fmt.Println(1)",
+        ] {
+            assert!(extract_go_source(text).is_some(), "{text}");
+        }
+        for text in [
+            "Cleanup() { rm x; }",
+            "mod(\"a\")",
+            "echo A(b)",
+            "X=$(date)",
+        ] {
+            assert_eq!(extract_go_source(text), None, "{text}");
+        }
+    }
 
     #[test]
     fn go_source_is_distinguished_from_shell_commands() {

@@ -8,8 +8,8 @@ use wasm_bindgen::{JsValue, closure::Closure};
 
 use super::{GLOBAL_FUNCTION_NAME, GoRequest, GoResponse, What};
 use goprogram::{
-    Machine, Program, built_in_programs, completions, highlight, translate_sample_to_chinese,
-    with_generated_main,
+    Machine, Program, built_in_programs, complete_member, complete_program, completions, highlight,
+    translate_sample_to_chinese,
 };
 
 /// The Go programs that the web app has started, by ID.
@@ -55,12 +55,23 @@ impl ProgramRegistry {
             | What::Mistakes
             | What::WithMain
             | What::Names
+            | What::Members
             | What::Home => handle_editor_request(&request),
             _ => {
                 let machine = self.machines.get_mut(&program)?;
                 let (clock, until) = (request.clock, request.inspect_point());
+                let source_lines = request.source_lines.clone();
                 let input = request.into_input();
                 Some(match until {
+                    Some(until) if !source_lines.is_empty() => {
+                        let lines =
+                            machine.lines_until(clock, input.as_ref(), until.lines, &source_lines);
+                        GoResponse {
+                            holds: lines.is_some(),
+                            lines: lines.unwrap_or_default(),
+                            ..GoResponse::default()
+                        }
+                    }
                     Some(until) => Program::look(machine, clock, input.as_ref(), until).into(),
                     None => Program::go_on(machine, clock, input.as_ref()).into(),
                 })
@@ -88,9 +99,17 @@ fn handle_editor_request(request: &GoRequest) -> Option<GoResponse> {
             request.texts.first()?,
             text,
         )],
-        What::WithMain => with_generated_main(text, request.texts.first()?)
+        What::WithMain => complete_program(text, request.texts.first()?)
             .into_iter()
             .collect(),
+        What::Members => complete_member(
+            request.release(),
+            text,
+            usize::try_from(request.number).ok()?,
+        )
+        .into_iter()
+        .flat_map(<[_; 2]>::from)
+        .collect(),
         What::Names => completions(text)
             .into_iter()
             .flat_map(|name| [name.0, name.1])

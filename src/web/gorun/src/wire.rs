@@ -42,6 +42,8 @@ pub enum What {
     /// Exports a program as a zip file that runs against a real etcd. `texts` holds a note for the
     /// user, the simulated members' endpoints, and finally the source.
     Home = 12,
+    /// Lists the members that can follow a dot, each with its type. `number` is the offset after the dot.
+    Members = 13,
 }
 
 /// The breakpoint at which to capture a debug snapshot of a program. This is the protobuf form of
@@ -86,6 +88,9 @@ pub struct GoRequest {
     /// The name of the etcd release whose Go client the program uses.
     #[prost(string, tag = "11")]
     pub release: String,
+    /// The source lines at which `sight` may pause. Empty stands for all.
+    #[prost(uint32, repeated, tag = "12")]
+    pub source_lines: Vec<u32>,
 }
 
 /// The Go runner's response to a request from the web app.

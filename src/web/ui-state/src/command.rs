@@ -34,6 +34,8 @@ pub enum UiCommand {
     RevealRow(bool),
     /// Opens or closes the playground's Go editor.
     ShowEditor(bool),
+    /// Has a phone put the open Go editor away to show the output and a picture, or return to the code.
+    ShowProgramResult(bool),
     /// Reports the picture in which the latest command's effect can be seen.
     SuggestPicture(PhonePicture),
     /// Chooses the picture that a phone shows. `None` returns to the suggested one.
@@ -105,9 +107,6 @@ pub enum LayoutCommand {
     TogglePanel(PanelId),
     /// Opens the lesson panel where it takes no other panel's place.
     OpenLessons,
-    ToggleInspectorCentered,
-    /// Moves the inspector to the center if the window is large enough.
-    CenterInspector,
     Unmaximize,
     Reset,
     Resize(WindowShape),

@@ -59,17 +59,6 @@ impl Layout {
                 self.panels = panels.toggle_collapsed(splitter, self.shape);
             }
             LayoutCommand::OpenLessons => self.panels.is_lesson_open = true,
-            LayoutCommand::ToggleInspectorCentered => {
-                self.panels = panels.toggle_inspector_centered();
-            }
-            LayoutCommand::CenterInspector => {
-                if self.shape.is_spacious()
-                    && !panels.is_inspector_centered
-                    && self.shows(PanelId::Cluster)
-                {
-                    self.panels = panels.toggle_inspector_centered();
-                }
-            }
             LayoutCommand::Unmaximize => {
                 if let Some(panel) = self.maximized_panel() {
                     self.panels = panels.after_tap(panel, self.shape);

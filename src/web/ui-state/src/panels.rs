@@ -104,9 +104,6 @@ pub struct PanelLayout {
     pub is_log_open: bool,
     pub is_lesson_open: bool,
     pub is_timeline_open: bool,
-    /// Whether the inspector takes the cluster's position, to make space for editing a program. The
-    /// cluster then moves above the terminal, without its log.
-    pub is_inspector_centered: bool,
 }
 
 impl PanelLayout {
@@ -121,28 +118,16 @@ impl PanelLayout {
             };
         }
         let fitting = shape.panels_shown_with(self.selected).iter().copied();
-        let mut shown: Vec<PanelId> = fitting
+        fitting
             .filter(|panel| self.is_open(*panel, shape))
-            .collect();
-        if self.centers_inspector(shape, &shown) {
-            shown.retain(|panel| *panel != PanelId::Log);
-        }
-        shown
-    }
-
-    fn centers_inspector(self, shape: WindowShape, shown: &[PanelId]) -> bool {
-        self.is_inspector_centered
-            && !self.is_maximized
-            && shape.is_spacious()
-            && shown.contains(&PanelId::Inspector)
+            .collect()
     }
 
     /// Returns the value of `data-shown`, by which the style sheet shows and places the panels.
     #[must_use]
     pub fn shown_names(self, shape: WindowShape) -> String {
         let shown = self.visible_panels(shape);
-        let centered = self.centers_inspector(shape, &shown).then_some("centered");
-        let names = shown.iter().map(|panel| panel.as_str()).chain(centered);
+        let names = shown.iter().map(|panel| panel.as_str());
         names.collect::<Vec<_>>().join(" ")
     }
 
@@ -206,17 +191,6 @@ impl PanelLayout {
             is_log_open: self.is_log_open || panel == PanelId::Log,
             is_lesson_open: self.is_lesson_open || panel == PanelId::Lesson,
             is_timeline_open: self.is_timeline_open || panel == PanelId::Timeline,
-            is_inspector_centered: self.is_inspector_centered && panel != PanelId::Log,
-        }
-    }
-
-    /// Returns the layout with the inspector moved to the center, or back to the side.
-    #[must_use]
-    pub fn toggle_inspector_centered(self) -> Self {
-        Self {
-            is_inspector_centered: !self.is_inspector_centered,
-            is_maximized: false,
-            ..self.with_panel_shown(PanelId::Inspector)
         }
     }
 
@@ -246,7 +220,6 @@ impl PanelLayout {
             flag(self.is_inspector_collapsed, "inspector "),
             flag(self.is_log_open, "log "),
             flag(self.is_timeline_open, "timeline "),
-            flag(self.is_inspector_centered, "middle "),
         ]
         .concat()
     }
@@ -269,7 +242,6 @@ impl PanelLayout {
             is_inspector_collapsed: has("inspector"),
             is_log_open: has("log"),
             is_timeline_open: has("timeline"),
-            is_inspector_centered: has("middle"),
             ..Self::default()
         }
     }

@@ -23,6 +23,8 @@ impl PhonePicture {
 pub struct PlaygroundLayout {
     pub(crate) suggested_picture: PhonePicture,
     pub(crate) chosen_picture: Option<PhonePicture>,
+    /// Whether a phone shows the output and a picture in place of the open Go editor.
+    pub(crate) shows_result: bool,
 }
 
 impl PlaygroundLayout {

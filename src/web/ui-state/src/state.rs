@@ -70,6 +70,7 @@ impl UiState {
             Some("playground"),
             Some(self.playground.picture().as_str()),
             is_editor_open.then_some("editor"),
+            (is_editor_open && self.playground.shows_result).then_some("result"),
             self.details().map(|_| "details"),
             self.explanation().map(|_| "why"),
         ];
@@ -120,6 +121,10 @@ impl UiState {
 
     pub fn select_member(&mut self, member: Option<usize>) {
         self.selection.member = member;
+    }
+
+    pub fn show_program_result(&mut self, is_shown: bool) {
+        self.playground.shows_result = is_shown;
     }
 
     pub fn suggest_picture(&mut self, picture: PhonePicture) {

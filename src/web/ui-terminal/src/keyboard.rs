@@ -65,9 +65,11 @@ fn update(viewport: &JsValue, full_size: &Cell<(i32, f64)>) -> Option<()> {
         full_size.set((width, height));
     }
     let is_open = height < LOW_HEIGHT_PX.max(full_size.get().1 * SHRUNK_FRACTION);
-    let panel = if is_open && browser::element_exists(".gopher textarea:focus") {
+    let panel = if is_open && browser::element_exists(".gopher .code-editor:focus") {
         "editor"
-    } else if is_open && browser::element_exists(".terminal :is(textarea, input):focus") {
+    } else if is_open
+        && browser::element_exists(".terminal :is(textarea, input, .code-editor):focus")
+    {
         "terminal"
     } else {
         ""

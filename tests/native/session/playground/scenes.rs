@@ -108,3 +108,10 @@ fn scene_queries_find_a_key_that_is_not_first_by_name() {
         );
     }
 }
+
+#[test]
+fn the_tutorials_scene_has_its_revisions() {
+    let mut session = open(PlaygroundScene::Tutorial);
+    let read = "get hello --rev=20 --print-value-only; get hello --rev=21 --print-value-only; get hello --rev=19";
+    assert_eq!(stdout_of(&mut session, read), "one\ntwo\n");
+}

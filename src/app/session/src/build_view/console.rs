@@ -10,7 +10,7 @@ use crate::{
         CommandOutput, Console, ConsoleEntry, ConsoleQuery, EntryContent, EntryRequest, OutputRow,
     },
     terminal::shell::RunningCommand,
-    view::{Line, LineKind},
+    view::{Line, LineKind, RequestKey},
 };
 
 /// Longer output is always folded.
@@ -112,6 +112,18 @@ impl Session {
         let entry = self.event_log().entry_with_id(id);
         entry.map_or_else(Vec::new, |entry| {
             entry.origin.requests_up_to(self.position()).collect()
+        })
+    }
+
+    /// Returns the ID of the latest console entry with a command's call or stream, and its index among that
+    /// entry's requests.
+    #[doc(hidden)]
+    pub fn entry_of_call(&self, (run, call): (u64, u32)) -> Option<(u64, usize)> {
+        let (log, here) = (self.event_log(), self.position());
+        (0..log.count_up_to(here)).rev().find_map(|index| {
+            let mut requests = log.entries[index].origin.requests_up_to(here);
+            let is_own = |key| matches!(key, RequestKey::Call(own_run, own) | RequestKey::Event(own_run, own, _) if (own_run, own) == (run, call));
+            Some((log.dropped + index as u64, requests.position(|request| is_own(request.key))?))
         })
     }
 

@@ -215,6 +215,25 @@ fn serving_member_name(
 }
 
 impl Session {
+    /// Predicts the first time from `from` on at which a running program reaches a breakpoint, as far as its
+    /// next response allows. `lines_of` gets a program's file name and source.
+    #[doc(hidden)]
+    pub fn predict_breakpoint(
+        &self,
+        from: Micros,
+        lines_of: &dyn Fn(&str, &str) -> Vec<u32>,
+    ) -> Option<Micros> {
+        let (scene, epoch) = (&self.scene, self.world().config().unix);
+        let programs = running_programs(scene).filter(|(run, _)| !scene.frozen.contains_key(run));
+        let times = programs.filter_map(|(_, program)| {
+            program.next_breakpoint_time(
+                epoch + from,
+                &lines_of(&program.spec().name, &program.spec().text),
+            )
+        });
+        Some(times.min()?.since(epoch))
+    }
+
     /// Predicts when a running program next reaches a new source line after `since`. `at` is the
     /// goroutine and the maximum call depth to consider.
     pub fn predict_next_line(&self, run: u64, at: (u32, u32), since: Micros) -> NextLine {

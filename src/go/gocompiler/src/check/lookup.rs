@@ -1,6 +1,6 @@
 //! Looks up fields, methods and package members, including those promoted from embedded fields.
 
-use super::{Checker, ExprRole, ObjectKind};
+use super::{COMPLETION_PLACEHOLDER, Checker, ExprRole, ObjectKind, Qualifier};
 use crate::{
     MISSING,
     library::exists_in_real_go,
@@ -313,6 +313,8 @@ impl Checker {
         qualifier: &Expr,
         name: &Name,
     ) -> String {
+        // A qualified type is no selector expression.
+        self.note_completion(qualifier, name);
         let text = &name.text;
         let shown = show::format_expr(qualifier);
         let mut chars = text.chars();
@@ -349,6 +351,23 @@ impl Checker {
         }
     }
 
+    /// Records what `base` is, if `name` is the placeholder for a completion.
+    pub(super) fn note_completion(&mut self, base: &Expr, name: &Name) {
+        if name.text != COMPLETION_PLACEHOLDER || self.completed.is_some() {
+            return;
+        }
+        self.completed = Some(match (&base.kind, self.lookup_package(base)) {
+            (_, Some(package)) => Qualifier::Package(package),
+            (ExprKind::Name(name), None) if self.lookup_name(name).is_none() => {
+                Qualifier::Undeclared(name.clone())
+            }
+            _ => Qualifier::Type(
+                self.try_resolve_type(base)
+                    .unwrap_or_else(|| self.check_expr(base).ty),
+            ),
+        });
+    }
+
     /// Checks `x.name`, where `x` is a package, a type or a value.
     pub(super) fn check_selector(
         &mut self,
@@ -357,6 +376,7 @@ impl Checker {
         name: &Name,
     ) -> super::Operand {
         use super::{Operand, OperandMode};
+        self.note_completion(base, name);
         if let Some(package) = self.lookup_package(base) {
             let Some(object) = self.lookup_exported(package, &name.text) else {
                 let message = self.missing_export_message(package, base, name);

@@ -146,6 +146,20 @@ pub(super) struct Checker {
     /// The text of each loaded source file, keyed by its start position.
     pub(super) sources: BTreeMap<Pos, Rc<str>>,
     generics: Generics,
+    /// What stands before the dot of [`COMPLETION_PLACEHOLDER`], once that has been checked.
+    pub(super) completed: Option<Qualifier>,
+}
+
+/// The name that stands for whatever the user is about to type after a dot.
+pub(super) const COMPLETION_PLACEHOLDER: &str = "EtcdscopeCompletion";
+
+#[derive(Clone, Debug)]
+pub(super) enum Qualifier {
+    Package(usize),
+    /// A value of this type, or the type itself.
+    Type(Id),
+    /// A name that is not declared.
+    Undeclared(String),
 }
 
 /// Returns a placeholder for `pos` in an error message. It is replaced with the file, line and
@@ -196,6 +210,7 @@ impl Checker {
             next_pos: 0,
             sources: BTreeMap::new(),
             generics: Generics::default(),
+            completed: None,
         };
         checker.declare_predeclared_names();
         checker

@@ -4,6 +4,7 @@
 
 mod button;
 mod card;
+pub mod code_editor;
 mod control;
 mod dialog;
 mod field;

@@ -50,6 +50,24 @@ impl Program for RemoteProgram {
         let request = GoRequest::resume(self.0, clock, input).with_inspect_point(until);
         call_runner(&request).map(Into::into).unwrap_or_default()
     }
+
+    fn lines_until(
+        &self,
+        clock: i64,
+        input: Option<&ProgramInput>,
+        skipped: u32,
+        source_lines: &[u32],
+    ) -> Option<u32> {
+        let request = GoRequest::resume(self.0, clock, input).with_inspect_point(Breakpoint {
+            lines: skipped,
+            at: None,
+        });
+        let response = call_runner(&GoRequest {
+            source_lines: source_lines.to_vec(),
+            ..request
+        })?;
+        response.holds.then_some(response.lines)
+    }
 }
 
 impl Drop for RemoteProgram {
@@ -136,6 +154,15 @@ pub fn sample_programs_in(language: Language) -> Vec<(String, String)> {
 /// Returns the completions of a partial Go name, each with its declaration.
 pub fn completions(prefix: &str) -> Vec<(String, String)> {
     into_string_pairs(send_editor_query(What::Names, &[prefix]))
+}
+
+/// Returns the name and the type of each member that can follow the dot which ends at the byte `offset`.
+pub fn complete_member(release: Release, text: &str, offset: usize) -> Vec<(String, String)> {
+    into_string_pairs(call_runner_if_loaded(GoRequest {
+        release: release.name().to_owned(),
+        number: i64::try_from(offset).unwrap_or_default(),
+        ..text_request(What::Members, &[text])
+    }))
 }
 
 /// Returns the syntax highlighting of Go source: the end offset and color of each span.

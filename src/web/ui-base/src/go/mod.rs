@@ -4,7 +4,7 @@
 mod client;
 
 pub use client::{
-    add_main_if_missing, compile_errors, completions, export_zip, is_loaded, load_runner,
-    needs_loading, needs_loading_for, register_runner, sample_programs, sample_programs_in,
-    syntax_highlight_spans,
+    add_main_if_missing, compile_errors, complete_member, completions, export_zip, is_loaded,
+    load_runner, needs_loading, needs_loading_for, register_runner, sample_programs,
+    sample_programs_in, syntax_highlight_spans,
 };

@@ -40,14 +40,6 @@ texts! {
     /// A panel button's tooltip while the panel is maximized.
     show_all: fn(&str) -> String = |_| "Show all panels".to_owned(), |_| "恢复所有面板".to_owned();
 
-    /// The button that moves an enlarged inspector out of the center.
-    restore_size: &'static str = "Restore size", "恢复大小";
-
-    /// The tooltip of the "Restore size" button.
-    restore_size_help: &'static str =
-        "Move the console back below this panel, and show the Raft log",
-        "把控制台放回此面板下方，并显示 Raft 日志";
-
     /// The accessible names of the panel dividers, indexed by
     /// [`crate::command::Splitter`].
     dividers: [&'static str; 7] =

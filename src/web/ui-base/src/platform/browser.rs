@@ -279,11 +279,6 @@ pub fn click(selector: &str) {
     }
 }
 
-/// Returns the text of the textarea with this ID, if there is one.
-pub fn field_text(id: &str) -> Option<String> {
-    element_by_id::<web_sys::HtmlTextAreaElement>(id).map(|field| field.value())
-}
-
 /// Replaces the text of the textarea with this ID as if by typing, so that undo restores it.
 pub fn replace_field_text(id: &str, text: &str) {
     let Some(field) = element_by_id::<web_sys::HtmlTextAreaElement>(id) else {
@@ -291,21 +286,11 @@ pub fn replace_field_text(id: &str, text: &str) {
     };
     drop(field.focus());
     field.select();
-    insert_at_caret(text);
+    exec_edit_command("insertText", text);
     if focus::last_input_was_touch() {
         // Keep the on-screen keyboard from covering what the user was looking at.
         drop(field.blur());
     }
-}
-
-/// Inserts text at the caret, as if it had been typed.
-pub fn insert_at_caret(text: &str) {
-    exec_edit_command("insertText", text);
-}
-
-/// Deletes the character before the caret, as Backspace does.
-pub fn delete_before_caret() {
-    exec_edit_command("delete", "");
 }
 
 /// Edits at the caret through `execCommand`, so that the edit enters the browser's undo history.

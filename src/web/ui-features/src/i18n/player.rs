@@ -13,7 +13,7 @@ ui_base::texts! {
     copy_link: &'static str = "Copy a link to this step only", "只复制这一步的链接";
     read_article: &'static str = "Read as an article", "阅读文章版";
     commands: &'static str = "Commands", "命令";
-    run_all: fn(usize) -> String = |count| format!("Run all {count}"), |count| format!("运行全部 {count} 条");
+    run_all: fn(usize) -> String = |count| format!("Run all {count}"), |count| format!("运行剩余 {count} 条");
     resume: &'static str = "Continue", "继续";
     skip_ahead: &'static str = "Skip ahead", "快进";
     lesson_done: &'static str = "Lesson complete!", "本课已完成！";

@@ -28,6 +28,10 @@ const fn english(scene: PlaygroundScene) -> [&'static str; 2] {
             "A work queue",
             "The oldest key is the next job. Run `del /queue/7f3a` twice, as two workers would. Only the one that gets 1 has the job, and if it crashes, the job is lost.",
         ],
+        PlaygroundScene::Tutorial => [
+            "The Go client",
+            "`hello` was written at revisions 20 and 21. Run the program: it reads both, then attaches a lease of 5 s and watches it expire.",
+        ],
         PlaygroundScene::Balancing => [
             "Load balancing",
             "Clients pick the server with the lowest value. Change web-2 to `9` and repeat the `get`. Values sort as text, not numbers.",
@@ -60,6 +64,10 @@ const fn chinese(scene: PlaygroundScene) -> [&'static str; 2] {
         PlaygroundScene::Queue => [
             "任务队列",
             "最早创建的 key 就是下一个任务。运行两次 `del /queue/7f3a`，模拟两个 worker 争抢：得到 1 的才领到任务；它若崩溃，任务就丢了。",
+        ],
+        PlaygroundScene::Tutorial => [
+            "Go 客户端教程",
+            "`hello` 在 revision 20 和 21 各写入过一次。运行程序：它先读出这两个版本，再给 key 关联 5 秒的租约，并监听到它到期。",
         ],
         PlaygroundScene::Balancing => [
             "负载均衡",

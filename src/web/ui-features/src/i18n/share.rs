@@ -113,7 +113,7 @@ ui_base::texts! {
                 s(commands)
             )
         },
-        |commands, branches, at| format!("{commands} 条命令，{branches} 个分支，当前 {at}。");
+        |commands, branches, at| format!("{commands} 条命令，{branches} 条时间线，模拟时间到 {at}。");
 
     /// States the link's length in characters.
     length: fn(usize) -> String =

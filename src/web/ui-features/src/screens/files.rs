@@ -149,7 +149,7 @@ pub(super) fn open_go_program(host: &Host, name: &str, source: String) {
     program::import_program(host, name, &source);
     host.notify_changed();
     if host.mode() == Mode::Workbench {
-        return program::reveal_editor_for_import(host, &source);
+        return program::reveal_editor(host);
     }
     presentation::set_on(false);
     host.set_mode(Mode::Workbench);
@@ -157,7 +157,7 @@ pub(super) fn open_go_program(host: &Host, name: &str, source: String) {
     spawn_local(async move {
         // The Workbench's panels have to be rendered first.
         browser::sleep_ms(0).await;
-        program::reveal_editor_for_import(&host, &source);
+        program::reveal_editor(&host);
     });
 }
 

@@ -69,6 +69,9 @@ impl Host {
             UiCommand::ToggleProtocol => self.change_ui(UiState::toggle_protocol),
             UiCommand::RevealRow(is_forward) => self.delegate(Effect::RevealRow(is_forward)),
             UiCommand::ShowEditor(is_open) => self.show_editor(is_open),
+            UiCommand::ShowProgramResult(is_shown) => {
+                self.change_ui(|ui| ui.show_program_result(is_shown))
+            }
             UiCommand::SuggestPicture(picture) => self.change_ui(|ui| ui.suggest_picture(picture)),
             UiCommand::ChoosePicture(picture) => self.change_ui(|ui| ui.choose_picture(picture)),
             UiCommand::MoveEdge(splitter, shape, size) => self.move_edge(splitter, shape, size),
@@ -144,7 +147,8 @@ impl Host {
     }
 
     fn show_editor(&self, is_open: bool) -> Outcome {
-        self.set_editor_open(is_open).then(Vec::new)
+        let has_returned = self.update_ui(|ui| ui.show_program_result(false));
+        (self.set_editor_open(is_open) || has_returned).then(Vec::new)
     }
 
     fn save_edges(&self) -> Effect {

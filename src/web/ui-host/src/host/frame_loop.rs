@@ -158,7 +158,11 @@ impl Host {
             } else {
                 self.next_time_step().min(remaining)
             };
+            let chunk = self.clamp_chunk_to_breakpoint(chunk);
             self.advance(self.clamp_chunk_to_goal(chunk));
+            if self.pause_if_at_breakpoint() {
+                return;
+            }
             // The shell is not done while a paste has further commands.
             if self.has_runner(|_| true) {
                 self.process_input_queues();

@@ -7,6 +7,7 @@ pub mod active_shell;
 mod article_runs;
 mod back_pressure;
 mod bench;
+mod breakpoints;
 mod clock;
 mod dispatch;
 mod display;
@@ -106,6 +107,8 @@ struct HostState {
     seek_count: Cell<u32>,
     /// The number of inputs when an explanation was last opened.
     inputs_when_explained: Cell<usize>,
+    /// The virtual time at which a breakpoint last paused the clock.
+    last_break: Cell<Option<Micros>>,
     /// The wall-clock time at which running texts, such as countdowns, were last updated.
     last_text_update_ms: Cell<f64>,
     prefers_reduced_motion: bool,
@@ -175,6 +178,7 @@ impl Host {
             session_id: Cell::new(0),
             seek_count: Cell::new(0),
             inputs_when_explained: Cell::default(),
+            last_break: Cell::default(),
             last_text_update_ms: Cell::new(0.0),
             prefers_reduced_motion: browser::matches_media("(prefers-reduced-motion: reduce)"),
             startup_progress: Cell::new(if browser::window().is_none() {

@@ -36,6 +36,17 @@ impl Host {
             Err(error) => return self.report_rejected_action(error),
         }
         self.mark_as_scene(scene.name());
+        if let Some(program) = scene.program() {
+            program.clone_into(
+                self.drafts()
+                    .borrow_mut()
+                    .entry(super::PROGRAM_DRAFT_PREFIX),
+            );
+            // Nothing expires before the program runs, and then its lease has to.
+            self.set_clock(PlaybackClock::play);
+            self.dispatch(ui_base::command::UiCommand::ShowEditor(true));
+            self.notify_changed();
+        }
     }
 
     /// Switches to a replayed cluster, which then behaves like a scene.

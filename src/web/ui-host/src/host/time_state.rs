@@ -63,7 +63,7 @@ impl Host {
     }
 
     /// Only the playground makes the clock wait while the user types.
-    pub(super) fn is_playground_shown(&self) -> bool {
+    pub fn is_playground_shown(&self) -> bool {
         self.inner.attention.pauses_clock.get()
     }
 

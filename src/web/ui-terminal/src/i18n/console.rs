@@ -18,10 +18,10 @@ ui_base::texts! {
     /// Takes the number of lines that repeat, and how often they were printed.
     repeat: fn(usize, u64) -> String =
         |lines, times| if lines == 1 { format!("×{times}") } else { format!("{lines} lines ×{times}") },
-        |lines, times| if lines == 1 { format!("×{times}") } else { format!("{lines} 行 ×{times}") };
+        |lines, times| if lines == 1 { format!("×{times}") } else { format!("以上 {lines} 行重复 {times} 次") };
     show_repeats: &'static str = "Show every line", "逐行显示";
     fold: &'static str = "Show less", "收起";
-    stopped: fn(&str) -> String = |job| format!("Stopped: {job}"), |job| format!("已停止：{job}");
+    stopped: fn(&str) -> String = |job| format!("Stopped: {job}"), |job| format!("已停止{job}");
     /// Takes the descriptions of the false comparisons.
     else_branch: fn(&str) -> String =
         |comparisons| format!("The else branch ran. {comparisons}"),

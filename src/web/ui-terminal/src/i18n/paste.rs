@@ -85,7 +85,7 @@ ui_base::texts! {
         |lines| format!("以下 {lines} 行看起来像命令，但不会运行：");
 
     /// The option for a value that an earlier pasted command will print.
-    from_above: &'static str = "the matching result from above", "上面命令的对应结果";
+    from_above: &'static str = "the matching result from above", "上面的命令刚创建的 ID";
 
     /// The option for a lease that has to be granted before the command runs.
     grants: &'static str = "grant a new lease first", "先创建一个新租约";

@@ -8,8 +8,16 @@ ui_base::texts! {
     title: &'static str = "Program", "程序";
 
     loading: &'static str =
-        "Loading the Go compiler (about 300 kB)…",
-        "正在加载 Go 编译器（约 300 kB）…";
+        "Loading the Go compiler (about 500 kB)…",
+        "正在加载 Go 编译器（约 500 kB）…";
+
+    load_failed: &'static str = "Couldn’t load the Go compiler. Your programs are unchanged.", "Go 编译器加载失败，你的程序没有改动。";
+    retry: &'static str = "Try again", "重试";
+
+    errors: &'static str = "Compile errors", "编译错误";
+
+    /// A line that explains one of the compiler's messages, which are always in English. It may be empty.
+    error_hint: fn(&str) -> &'static str = |_| "", chinese_error_hint;
 
     programs: &'static str = "Program", "程序";
 
@@ -86,13 +94,6 @@ ui_base::texts! {
 
     stop: &'static str = "Stop", "停止";
 
-    /// The button that enlarges the editor.
-    larger: &'static str = "Larger", "放大";
-
-    larger_help: &'static str =
-        "Enlarge the editor. The cluster view moves above the console.",
-        "放大编辑器，集群视图移到控制台上方";
-
     variables: &'static str = "Variables", "变量";
 
     /// Accessible name of the fault injection buttons.
@@ -122,23 +123,17 @@ ui_base::texts! {
         "Restore the program's connection to the cluster",
         "恢复程序与集群之间的连接";
 
-    steps: &'static str = "Steps", "单步";
-
-    step_over: &'static str = "Line", "逐行";
+    step_over: &'static str = "Step over", "逐行";
 
     step_over_help: &'static str =
-        "Step over: run to the next line without entering function calls",
-        "单步跳过：运行到下一行，不进入函数";
+        "Run to the next line without entering function calls. Click a line number to set a breakpoint.",
+        "运行到下一行，不进入函数。点击行号可以设置断点。";
 
-    step_into: &'static str = "Into", "进入";
+    step_into: &'static str = "Step into", "进入函数";
 
     step_into_help: &'static str =
         "Step into: run to the next line, entering function calls",
         "单步进入：运行到下一行，遇到函数调用则进入";
-
-    event: &'static str = "Event", "事件";
-
-    event_help: &'static str = "Run to the next cluster event", "运行到集群的下一个事件";
 
     /// Shown when the running code differs from the editor's. Takes the running file's name.
     running_differs: fn(&str) -> String =
@@ -153,9 +148,7 @@ ui_base::texts! {
         |number, line| format!("goroutine {number}, line {line}"),
         |number, line| format!("goroutine {number}，第 {line} 行");
 
-    calls: &'static str = "Calls to the cluster", "对集群的调用";
-
-    no_calls: &'static str = "The program hasn't sent any requests yet.", "程序还没有发出请求。";
+    calls: &'static str = "Calls to etcd", "etcd 调用";
 
     no_response_yet: &'static str = "no response yet", "尚无响应";
 
@@ -215,7 +208,9 @@ ui_base::texts! {
     call_read: fn(u64) -> String =
         |revision| format!("answered at revision {revision}"),
         |revision| format!("在 revision {revision} 得到响应");
-    call_answered: &'static str = "answered", "已响应";
+    call_answered: &'static str = "etcd responded", "etcd 已返回";
+    call_found: fn(&str) -> String = |value| format!("read {value}"), |value| format!("读到 {value}");
+    call_counted: fn(i64) -> String = |count| format!("found {count} keys"), |count| format!("读到 {count} 个 key");
     frozen_here: &'static str = "← frozen here", "← 冻结在这里";
 }
 
@@ -236,4 +231,31 @@ fn example_topic(name: &str) -> (&'static str, &'static str) {
         "balance.go" => ("load balancing", "负载均衡"),
         _ => ("", ""),
     }
+}
+
+fn chinese_error_hint(message: &str) -> &'static str {
+    let hints = [
+        ("cannot use ", "类型不匹配：这里需要另一种类型的值。"),
+        ("mismatched types", "运算符两边的类型不同，需要先转换。"),
+        (
+            "has no field or method",
+            "这个类型没有这个字段或方法，请检查拼写和大小写。",
+        ),
+        ("undefined: ", "这个名字没有声明，或者对应的包没有导入。"),
+        (
+            "declared and not used",
+            "变量声明了却没有使用。请用上它、删掉它，或者改成 _。",
+        ),
+        (" and not used", "导入的包没有使用，请删掉这行 import。"),
+        ("assignment mismatch", "等号两边值的个数不同。"),
+        ("not enough ", "参数或返回值太少。"),
+        ("too many arguments", "参数太多。"),
+        ("missing return", "函数末尾缺少 return。"),
+        ("no new variables", ":= 左边没有新变量，请改用 =。"),
+        ("syntax error", "语法错误，请检查这附近的括号、逗号和引号。"),
+    ];
+    hints
+        .into_iter()
+        .find(|(part, _)| message.contains(part))
+        .map_or("", |(_, hint)| hint)
 }

@@ -44,13 +44,7 @@ ui_base::texts! {
         "-- INSERT -- Press Esc, then type :wq to save.",
         "-- INSERT -- 按 Esc 退出插入模式，再输入 :wq 保存。";
 
-    /// vi status line after an unsupported command. Takes the keys pressed.
-    editor_unknown: fn(&str) -> String =
-        |keys| format!("This vi doesn't support {keys}. Press i to edit."),
-        |keys| format!("此 vi 不支持 {keys}。按 i 开始编辑。");
-
-    /// Accessible name of vi's `:` prompt.
-    editor_line: &'static str = "vi command line", "vi 命令行";
+    revision_placeholder: &'static str = "`?` stands for a revision. Replace it with a number, such as `--rev=2`.", "`?` 只是占位符，请换成一个 revision，例如 `--rev=2`。";
 
     editor_save: &'static str = "Save", "保存";
     editor_close: &'static str = "Discard", "放弃修改";

@@ -17,7 +17,12 @@ fn render_detail_row(title: &'static str, content: Html) -> Html {
 }
 
 /// Renders a call's details layer by layer, from the clientv3 interface to the response.
-pub(super) fn render_call_details(pane: &PanelProps, run: u64, call: &GoCall) -> Html {
+pub(super) fn render_call_details(
+    pane: &PanelProps,
+    run: u64,
+    call: &GoCall,
+    on_why: Option<Callback<MouseEvent>>,
+) -> Html {
     let Some(details) = pane
         .host
         .read(|host| host.go_call_details(run, call.number))
@@ -54,6 +59,9 @@ pub(super) fn render_call_details(pane: &PanelProps, run: u64, call: &GoCall) ->
                 Some(Ok(text)) => html! { <code>{ text }</code> },
                 Some(Err(error)) => html! { <code class="refused">{ error }</code> },
             }) }
+            if let Some(onclick) = on_why {
+                <dt>{ pane.words.explanations().region }</dt><dd><button type="button" class="sequence__cause" {onclick}>{ pane.words.explanations().why }</button></dd>
+            }
         </dl>
     }
 }

@@ -4,35 +4,39 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::call_details::render_call_details;
+use super::{call_details::render_call_details, code::CallClick};
 use crate::i18n::TerminalStrings as _;
 use session::view::{CallStatus, GoCall, GoRun};
 use ui_host::PanelProps;
 
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct Props {
+pub(super) struct CallsProps {
     pub pane: PanelProps,
     pub run: Rc<GoRun>,
+    /// The number of the call whose details are shown.
+    pub chosen: u32,
+    pub offers_why: bool,
+    pub on_click: Callback<CallClick>,
 }
 
-/// Lists a run's etcd calls, newest first, with the details of the selected call. Until one is
-/// selected, shows the details of the latest call if there is space.
+/// Lists a run's etcd calls, newest first, with the details of the chosen one.
 #[component]
-pub(super) fn Calls(props: &Props) -> Html {
-    let chosen = use_state_eq(|| None::<(u64, u32)>);
-    let Props { pane, run } = props;
-    let strings = pane.words.program();
-    let picked = chosen.filter(|(run_id, _)| *run_id == run.run);
-    let picked = picked.map(|(_, number)| number);
-    let last = run.calls.last().map(|call| call.number);
-    let Some(number) = picked.or(last) else {
-        return html! { <p class="text-caption program-none">{ strings.no_calls }</p> };
-    };
+pub(super) fn Calls(
+    CallsProps {
+        pane,
+        run,
+        chosen,
+        offers_why,
+        on_click,
+    }: &CallsProps,
+) -> Html {
+    let (strings, number) = (pane.words.program(), *chosen);
+    use_effect_with(number, |_| {
+        ui_base::platform::browser::scroll_within_panel(".program-calls [aria-pressed=true]")
+    });
     let render_call = |call: &GoCall| {
-        let call_id = (run.run, call.number);
-        let chosen = chosen.setter();
-        let next = (picked != Some(call.number)).then_some(call_id);
-        let onclick = Callback::from(move |_: MouseEvent| chosen.set(next));
+        let own = call.number;
+        let onclick = on_click.reform(move |_: MouseEvent| CallClick::Details(own));
         let end = match &call.end {
             CallStatus::Waits => html! { <span class="muted">{ strings.no_response_yet }</span> },
             CallStatus::Refused(_) => html! { <span class="refused">{ strings.failed }</span> },
@@ -60,10 +64,9 @@ pub(super) fn Calls(props: &Props) -> Html {
     };
     let call = run.calls.iter().find(|call| call.number == number);
     html! {
-        <section class="program-calls" aria-label={strings.calls}
-            data-chosen={picked.is_some().to_string()}>
+        <section class="program-calls" aria-label={strings.calls}>
             <ol>{ for run.calls.iter().rev().map(render_call) }</ol>
-            if let Some(call) = call { { render_call_details(pane, run.run, call) } }
+            if let Some(call) = call { { render_call_details(pane, run.run, call, offers_why.then(|| on_click.reform(move |_| CallClick::Why(number)))) } }
         </section>
     }
 }

@@ -1,7 +1,7 @@
 //! The draft of a Go program in the editor: where its text comes from, its compile errors, and how
 //! edits are saved.
 
-use wasm_bindgen_futures::spawn_local;
+use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::{
@@ -11,12 +11,15 @@ use super::{
 use crate::i18n::TerminalStrings as _;
 use session::{Session, view::GoRun};
 use ui_base::{
+    components::code_editor::Diagnostic,
     i18n::{Language, Strings},
-    platform::browser,
 };
 use ui_host::host::{Host, PROGRAM_DRAFT_PREFIX};
 
-/// The element ID of the editor's `textarea`.
+/// The pause in typing after which the text is compiled.
+const CHECK_DELAY_MS: u32 = 700;
+
+/// The element ID of the editor.
 pub(super) const EDITOR_ID: &str = "program-text";
 
 /// The name, source text and compile errors of the Go program in the editor, including unsaved
@@ -25,8 +28,9 @@ pub(super) const EDITOR_ID: &str = "program-text";
 pub(super) struct Draft {
     pub(super) name: AttrValue,
     pub(super) text: AttrValue,
-    /// The compile errors, each as a line number and a message.
-    pub(super) compile_errors: Vec<(u32, String)>,
+    pub(super) compile_errors: Vec<Diagnostic>,
+    /// How often the user has tried to run this text although it does not compile.
+    pub(super) failed_runs: u32,
 }
 
 impl Draft {
@@ -34,7 +38,7 @@ impl Draft {
         Self {
             name: name.to_owned().into(),
             text: text.to_owned().into(),
-            compile_errors: Vec::new(),
+            ..Self::default()
         }
     }
 
@@ -111,11 +115,29 @@ impl Draft {
         let text = with_main.map_or_else(|| self.text.clone(), AttrValue::from);
         let release = host.read(|session| session.world().config().flags.release);
         let output = go::compile_errors(release, &self.name, &text);
+        let compile_errors = super::snippet::parse_compile_errors(&output);
+        let failed_runs = if compile_errors.is_empty() {
+            0
+        } else {
+            self.failed_runs + 1
+        };
         Self {
             name: self.name.clone(),
             text,
-            compile_errors: super::snippet::parse_compile_errors(&output),
+            compile_errors,
+            failed_runs,
         }
+    }
+
+    /// Returns the errors of the text as it is. Those of a snippet are left for *Run*, which moves its lines.
+    fn check(&self, host: &Host) -> Vec<Diagnostic> {
+        let (mut prepared, count) = (self.prepare_to_run(host), self.text.lines().count());
+        let keeps_lines = prepared.text == self.text
+            || self.text.lines().any(|line| line.starts_with("package "));
+        prepared
+            .compile_errors
+            .retain(|error| keeps_lines && error.line as usize <= count + 1);
+        prepared.compile_errors
     }
 
     /// Makes this the selected program, and saves its text if that differs from the session's file
@@ -198,7 +220,29 @@ pub(super) fn use_draft(host: &Host, language: Language) -> (Draft, Callback<Dra
             }
         });
     }
-    ((*draft).clone(), on_change)
+    // The errors of the previous text stay until the next check, so that the layout does not jump with each key.
+    let (checked, host) = (
+        use_state_eq(|| (AttrValue::default(), Vec::new())),
+        host.clone(),
+    );
+    let mut shown = (*draft).clone();
+    if shown.failed_runs == 0 && checked.0 == shown.name {
+        shown.compile_errors.clone_from(&checked.1);
+    }
+    let opened = use_memo(draft.name.clone(), |_| draft.text.clone());
+    use_effect_with((*draft).clone(), move |draft| {
+        let (draft, is_edited) = (
+            draft.clone(),
+            draft.text != *opened || !checked.1.is_empty(),
+        );
+        let timer = is_edited.then(|| {
+            Timeout::new(CHECK_DELAY_MS, move || {
+                checked.set((draft.name.clone(), draft.check(&host)))
+            })
+        });
+        move || drop(timer)
+    });
+    (shown, on_change)
 }
 
 /// Renders a button that resets an edited sample and saves the edits under another name. Returns
@@ -207,14 +251,13 @@ pub(super) fn render_reset_sample_button(
     host: &Host,
     strings: &'static Strings,
     draft: &Draft,
+    on_change: &Callback<Draft>,
 ) -> Option<Html> {
     let text = sample_source(&draft.name).filter(|text| *text != *draft.text)?;
     let (host, draft) = (host.clone(), draft.clone());
-    let onclick = Callback::from(move |_: MouseEvent| {
+    let onclick = on_change.reform(move |_: MouseEvent| {
         back_up_draft(&host, &draft);
-        let text = text.clone();
-        // Defer the edit, because it removes the button that is being clicked.
-        spawn_local(async move { browser::replace_field_text(EDITOR_ID, &text) });
+        Draft::new(&draft.name, &text)
     });
     Some(html! {
         <button class="button button--quiet program-reset" type="button" {onclick} title={strings.program().reset_help}>{ strings.program().reset }</button>

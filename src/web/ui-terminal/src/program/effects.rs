@@ -1,6 +1,8 @@
 //! Annotates each line of a running program with what its latest call caused.
 
-use crate::i18n::TerminalStrings as _;
+use super::variables::summarize;
+use crate::i18n::{TerminalStrings as _, program::Program};
+use etcd::api::Response;
 use session::{
     Session,
     view::{CallStatus, EntryAction, GoCall, GoRun},
@@ -16,6 +18,22 @@ pub(super) struct LineAnnotation {
     /// The value of the `data-kind` attribute, which selects the annotation's color.
     pub(super) kind: &'static str,
     pub(super) text: String,
+    /// The number of the call, unless the annotation is about something else.
+    pub(super) call: Option<u32>,
+}
+
+/// Says what a read has found.
+fn describe_response(session: &Session, call: (u64, u32), strings: &Program) -> String {
+    match session.recent_call(call) {
+        Some((_, Some(Ok(Response::Range(range))))) => match &range.kvs[..] {
+            [pair] if range.count == 1 => (strings.call_found)(&summarize(&format!(
+                "{:?}",
+                String::from_utf8_lossy(&pair.value)
+            ))),
+            _ => (strings.call_counted)(range.count),
+        },
+        _ => strings.call_answered.to_owned(),
+    }
 }
 
 /// Returns an annotation for each source line that has called etcd, and one for the line at which
@@ -52,7 +70,10 @@ pub(super) fn annotate_lines(
         }
         (_, _, Some(revision)) if call.entry.is_some() => ("wrote", (strings.call_wrote)(revision)),
         (_, _, Some(revision)) => ("read", (strings.call_read)(revision)),
-        (CallStatus::Answered, ..) => ("read", strings.call_answered.to_owned()),
+        (CallStatus::Answered, ..) => (
+            "read",
+            describe_response(session, (run.run, call.number), strings),
+        ),
     };
     let frozen_at = run
         .routines
@@ -64,6 +85,7 @@ pub(super) fn annotate_lines(
             line: *line,
             kind: "failed",
             text: strings.frozen_here.to_owned(),
+            call: None,
         });
     let mut annotations = Vec::from_iter(frozen);
     for call in run.calls.iter().rev() {
@@ -77,6 +99,7 @@ pub(super) fn annotate_lines(
                 line: call.line,
                 kind,
                 text,
+                call: Some(call.number),
             });
         }
     }

@@ -10,8 +10,14 @@ use ui_host::use_panel_updates;
 /// The number of lines shown. The terminal has the earlier ones.
 const MAX_LINES: usize = 100;
 
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub pane: ui_host::PanelProps,
+    pub run: std::rc::Rc<session::view::GoRun>,
+}
+
 #[component]
-pub(super) fn Output(props: &super::calls::Props) -> Html {
+pub(super) fn Output(props: &Props) -> Html {
     let pane = use_panel_updates(&props.pane, PaneData::Shells);
     let shows_terminal = |layout: Layout| {
         layout

@@ -3,10 +3,11 @@
 use yew::prelude::*;
 
 use super::{
-    code::{Code, highlight_lines, render_piece},
+    code::Code,
     draft::Draft,
+    highlight::{highlight_lines, render_piece},
 };
-use ui_base::i18n::Strings;
+use ui_base::{components::code_editor::Diagnostic, i18n::Strings};
 
 /// Returns each line of the code, with syntax colors.
 pub fn render_lines(text: &str) -> Vec<Html> {
@@ -19,11 +20,11 @@ pub fn render_lines(text: &str) -> Vec<Html> {
         .collect()
 }
 
-/// Renders the editor. `errors` holds line numbers and messages, and Ctrl+Enter calls `run`.
+/// Renders the editor. Ctrl+Enter calls `run`.
 pub fn render_editor(
     words: &'static Strings,
     text: &str,
-    errors: Vec<(u32, String)>,
+    errors: Vec<Diagnostic>,
     on_change: &Callback<String>,
     run: Callback<()>,
 ) -> Html {
@@ -32,19 +33,30 @@ pub fn render_editor(
         ..Draft::new("", text)
     };
     let change = on_change.reform(|draft: Draft| draft.text.to_string());
-    html! { <Code {draft} {words} {change} {run} routines={Vec::new()} beside={Vec::new()} effects={Vec::new()} looked={None} follows=false /> }
+    html! { <Code {draft} {words} {change} {run} release={units::Release::default()} /> }
 }
 
-/// Splits the compiler's output into line numbers and messages.
-pub fn parse_compile_errors(output: &str) -> Vec<(u32, String)> {
-    output
-        .lines()
-        .filter_map(|line| {
-            let (location, message) = line.split_once(": ")?;
-            Some((
-                location.split(':').nth(1)?.parse().ok()?,
-                message.to_owned(),
-            ))
+/// Splits the compiler's output into errors. A line without a position continues the previous error.
+pub fn parse_compile_errors(output: &str) -> Vec<Diagnostic> {
+    let parse = |line: &str| {
+        let (location, message) = line.split_once(": ").filter(|_| !line.starts_with('\t'))?;
+        let mut numbers = location
+            .split(':')
+            .skip(1)
+            .map(|number| number.parse().ok());
+        Some(Diagnostic {
+            line: numbers.next()??,
+            column: numbers.next().flatten().unwrap_or(0),
+            message: message.to_owned(),
         })
-        .collect()
+    };
+    let mut errors: Vec<Diagnostic> = Vec::new();
+    for line in output.lines() {
+        match (parse(line), errors.last_mut()) {
+            (Some(error), _) => errors.push(error),
+            (None, Some(last)) => last.message.extend(["\n  ", line.trim()]),
+            (None, None) => {}
+        }
+    }
+    errors
 }

@@ -20,8 +20,6 @@ pub(super) enum StepSize {
     Over,
     /// Runs to the next line, even if that is inside a called function.
     Into,
-    /// Runs to the next simulation event.
-    Event,
 }
 
 /// The simulated time after which a step gives up waiting for the program to reach its next line.
@@ -48,6 +46,9 @@ pub(super) fn run_program(host: &Host, draft: &Draft, start_paused: bool) {
     };
     if start_paused {
         host.set_clock(PlaybackClock::pause);
+    } else if host.is_playground_shown() && !host.clock().auto_pauses {
+        // An earlier step or breakpoint has paused it.
+        host.set_clock(PlaybackClock::play);
     }
     host.type_lines(&shell, [command]);
     if !start_paused && host.is_blocked_by_pause(&shell) {
@@ -55,6 +56,9 @@ pub(super) fn run_program(host: &Host, draft: &Draft, start_paused: bool) {
         host.run_until_response(&shell);
     }
     host.dispatch(UiCommand::ShowShell(None));
+    host.dispatch(UiCommand::ShowProgramResult(
+        !start_paused && draft.compile_errors.is_empty(),
+    ));
 }
 
 /// Runs a `sim` subcommand, such as `freeze` or `kill`, against a running program.
@@ -80,11 +84,11 @@ fn find_or_open_idle_shell(host: &Host) -> String {
     shell.unwrap_or_else(|| open_shell(host, false))
 }
 
-/// Advances the clock to a goroutine's next line or to the next simulation event, then pauses.
+/// Advances the clock to a goroutine's next line, then pauses.
 /// `position` is the goroutine's number and call depth. If `position` is `None`, advances by one
 /// event.
 pub(super) fn step_program(host: &Host, step: StepSize, run: &GoRun, position: Option<(u32, u32)>) {
-    let (Some((routine, depth)), StepSize::Over | StepSize::Into) = (position, step) else {
+    let Some((routine, depth)) = position else {
         return host.step();
     };
     let depth = if step == StepSize::Over {

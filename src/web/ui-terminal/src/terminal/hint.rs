@@ -31,6 +31,7 @@ type Hint = (Reason, Option<String>);
 
 #[derive(Clone, Debug)]
 enum Reason {
+    RevisionPlaceholder,
     LeaseLabel(LeaseLabelHint),
     Tls(TlsHint),
     Other(HintKind),
@@ -109,6 +110,12 @@ fn cached_hint(entry: &EntryRows<'_>, line: &Line) -> Option<Hint> {
         if let Some((why, command)) = session.tls_hint(entry.shell, line.id) {
             return Some((Reason::Tls(why), command));
         }
+        // An article writes `--rev=?` for any revision.
+        if exit.is_some_and(|code| code != 0)
+            && line.text.split_whitespace().any(|word| word == "--rev=?")
+        {
+            return Some((Reason::RevisionPlaceholder, None));
+        }
         let hint = session.hint(entry.shell, line.id)?;
         Some((Reason::Other(hint.why), hint.line))
     });
@@ -125,6 +132,10 @@ fn render_hint_row(entry: &EntryRows<'_>, (reason, command): &Hint) -> Html {
     let (text, class) = match reason {
         Reason::LeaseLabel(why) => (language.localize(why), "row lease-label-hint"),
         Reason::Tls(why) => (language.localize(why), "row"),
+        Reason::RevisionPlaceholder => (
+            entry.strings.terminal().revision_placeholder.to_owned(),
+            "row",
+        ),
         Reason::Other(why) => (language.localize(why), "row"),
     };
     html! {

@@ -33,8 +33,6 @@ mod rows;
 mod scroll;
 mod transaction;
 mod usage;
-mod vi;
-mod vi_binding;
 mod waiting;
 mod welcome;
 mod wrap;

@@ -143,7 +143,7 @@ impl PromptEvents {
         let name = program::import_program(host, program::DEFAULT_FILE_NAME, text);
         host.print_line(shell, LineKind::Out, &(strings.program().pasted)(&name));
         host.notify_changed();
-        program::reveal_editor_for_import(host, text);
+        program::reveal_editor(host);
     }
 
     /// Sends pasted text to the program that is reading input. If the program is etcdctl and the

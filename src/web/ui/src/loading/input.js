@@ -225,6 +225,8 @@ function onUserEvent(event) {
     isDispatching ||
     !(isHolding || isPartial()) ||
     !(target instanceof Element) ||
+    // An editor works without the app, and reports its text when the app can take it.
+    target.shadowRoot ||
     target.closest(".boot-wait, .boot")
   )
     return;

@@ -7,7 +7,6 @@ use yew::prelude::*;
 use session::PaneData;
 use ui_base::{
     command::{InspectorTab, Layout, LayoutCommand, PanelId},
-    drawing::icon::{Glyph, icon},
     i18n::Strings,
     platform::{
         browser,
@@ -144,9 +143,6 @@ pub fn Inspector(pane: &PanelProps) -> Html {
                     { for all.iter().map(|tab| render_tab_button(pane, *tab, selected_tab)) }
                 </div>
                 <span class="grow" />
-                <button class="icon-button smaller" type="button" data-act="middle"
-                    onclick={pane.host.on_click(LayoutCommand::ToggleInspectorCentered)}
-                    aria-label={pane.words.app.restore_size} title={pane.words.app.restore_size_help}>{ icon(Glyph::Cross) }</button>
                 { render_maximize_button(pane, PanelId::Inspector, pane.words.app.inspector) }
             </div>
             <div class="instrument" role="tabpanel" id="instrument"

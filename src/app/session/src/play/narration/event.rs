@@ -9,7 +9,7 @@ sentences! {
 
     Elected(member: String, term: u64, voters: String)
         "{member} is the leader of term {term}, with the votes of {voters}.",
-        "{member} 当选任期 {term} 的 Leader，票来自 {voters}。";
+        "{member} 当选 Leader（任期 {term}），{voters} 投了票。";
     NotElected(member: String, votes: usize, needed: usize)
         "{member} asked for votes, and got {votes} of the {needed} that it needs.",
         "{member} 发起选举，需要 {needed} 票，只得到 {votes} 票。";
@@ -79,7 +79,7 @@ sentences! {
         "{member} 不提交任期 {term} 的条目：只有自己任期的条目才能靠数副本来提交。";
     Discarded(member: String, write: String, leader: String)
         "{member} discarded `{write}`: the leader {leader} has another entry in its place.",
-        "{member} 丢弃了 `{write}`：Leader {leader} 在这个位置上是另一个条目。";
+        "{member} 丢弃了 `{write}`：该位置已被 Leader {leader} 的日志覆盖。";
     LostInCrash(member: String, write: String) "{member} lost `{write}`: it was not on disk.", "{member} 丢了 `{write}`：它没有落盘。";
     LeaseExpired(lease: String, keys: String) "Lease {lease} expired, so etcd deleted `{keys}`.", "租约 {lease} 已到期，etcd 删除了 `{keys}`。";
     EmptyLeaseExpired(lease: String) "Lease {lease} expired. It had no keys.", "租约 {lease} 已到期，它没有关联的 key。";

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use wasm_bindgen_futures::spawn_local;
-use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::{
@@ -17,6 +16,7 @@ use crate::{
 use lesson::{Lesson, parse};
 use session::play::LessonSource;
 use ui_base::{
+    components::code_editor::{CodeEditor, EditorEvent, EditorKind, LineMark, Reveal},
     components::{Button, Segmented, Shown, Size, Target, Variant},
     drawing::{
         icon::{Glyph, icon},
@@ -26,8 +26,6 @@ use ui_base::{
     i18n::{Language, Strings},
     platform::{announce, browser},
 };
-
-const ERROR_LINE_ID: &str = "lesson-wrong";
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
@@ -48,7 +46,6 @@ pub(super) fn Editor(props: &Props) -> Html {
         _ => (0, String::new()),
     };
     let warnings = &view.warnings[usize::from(props.words.language == Language::Zh)];
-    use_scroll_to_error(view);
     let status = match view.validation {
         Validation::InProgress => props.words.lesson().validating,
         Validation::Passed => strings.passed,
@@ -58,15 +55,16 @@ pub(super) fn Editor(props: &Props) -> Html {
         let choose = shows_reference.setter();
         move |index| choose.set(index == 1)
     };
+    let (reveal, show_error) = use_revealed_error(view, error_line);
     html! {
         <div class="own">
             <Shown name="editor" />
             <header class="inline inline--wrap"><h2 class="text-title">{ props.words.lesson().own_lesson }</h2>{ ui_base::manual::link("writing-lessons.md", props.words.menu.help, props.words) }{ props.work_link.clone() }</header>
             { render_actions(props) }
-            { render_text_field(props, error_line) }
+            { render_text_field(props, error_line, *reveal) }
             <div class="own-status">
                 if error_line > 0 {
-                    <p class="failed" role="alert" aria-live="off" onclick={|_| browser::center_if_out_of_view(&format!("#{ERROR_LINE_ID}"), ".code")}>
+                    <p class="failed" role="alert" aria-live="off" onclick={show_error.reform(|_| true)}>
                         { announce::render_error_and_read_aloud(error.clone()) }
                     </p>
                 }
@@ -91,9 +89,30 @@ pub(super) fn Editor(props: &Props) -> Html {
     }
 }
 
-/// Scrolls to the error of a check that the author requested. A check during typing leaves the view alone.
+/// Returns the place that the editor reveals, and a callback that makes it the error's line. That takes
+/// whether the caret moves too. A check that the author requested reveals its error, and one during typing does not.
 #[hook]
-fn use_scroll_to_error(view: &EditorView) {
+fn use_revealed_error(
+    view: &EditorView,
+    error_line: usize,
+) -> (UseStateHandle<Option<Reveal>>, Callback<bool>) {
+    let reveal = use_state(|| None::<Reveal>);
+    let show = {
+        let (reveal, line) = (
+            reveal.clone(),
+            u32::try_from(error_line).unwrap_or_default(),
+        );
+        Callback::from(move |takes_focus| {
+            let count = reveal.map_or(0, |earlier| earlier.count + 1);
+            reveal.set((line > 0).then_some(Reveal {
+                line,
+                column: 0,
+                takes_focus,
+                count,
+            }));
+        })
+    };
+    let on_checked = show.clone();
     let handled_checks = use_mut_ref(|| 0);
     let requested = view.requested_checks;
     use_effect_with(
@@ -102,10 +121,11 @@ fn use_scroll_to_error(view: &EditorView) {
             if *validation != Validation::InProgress
                 && handled_checks.replace(requested) != requested
             {
-                browser::center_if_out_of_view(&format!("#{ERROR_LINE_ID}"), ".code");
+                on_checked.emit(false);
             }
         },
     );
+    (reveal, show)
 }
 
 fn render_actions(props: &Props) -> Html {
@@ -181,32 +201,23 @@ fn LinkButtons(
     }
 }
 
-/// Renders a transparent `textarea` on top of the numbered lines. Both wrap at the same places.
-fn render_text_field(props: &Props, error_line: usize) -> Html {
-    let oninput = props.dispatch.0.reform(|event: InputEvent| {
-        EditorAction::Edit(event.target_unchecked_into::<HtmlTextAreaElement>().value())
-    });
-    let line = |(number, text): (usize, &str)| {
-        let has_error = number == error_line;
-        let keyword_end = match text.starts_with('#') {
-            true => 0,
-            false => text.find(' ').unwrap_or(text.len()),
-        };
-        let (keyword, rest) = text.split_at(keyword_end);
-        html! {
-            <div class="code-line" data-at={has_error.then_some("wrong")} id={has_error.then_some(ERROR_LINE_ID)}
-                data-comment={text.starts_with('#').then_some("true")}>
-                <b>{ keyword }</b>{ rest }{ "\n" }
-            </div>
+fn render_text_field(props: &Props, error_line: usize, reveal: Option<Reveal>) -> Html {
+    let (line, dispatch) = (
+        u32::try_from(error_line).unwrap_or_default(),
+        props.dispatch.0.clone(),
+    );
+    let on_event = move |event| {
+        if let EditorEvent::Changed(text) = event {
+            dispatch.emit(EditorAction::Edit(text.to_string()));
         }
     };
+    let lines = Vec::from_iter((line > 0).then(|| LineMark {
+        line,
+        at: Some("wrong"),
+        ..LineMark::default()
+    }));
     html! {
-        <div class="code">
-            <div class="code-sheet" lang="en">
-                <pre aria-hidden="true">{ for (1..).zip(props.view.text.split('\n')).map(line) }</pre>
-                <textarea aria-label={props.words.lesson().own_text} autocomplete="off" autocapitalize="off" autocorrect="off"
-                    spellcheck="false" value={props.view.text.clone()} {oninput} />
-            </div>
-        </div>
+        <CodeEditor kind={EditorKind::Lesson} id="lesson-text" label={props.words.lesson().own_text} words={props.words} text={props.view.text.clone()}
+            {on_event} {lines} {reveal} />
     }
 }

@@ -305,7 +305,7 @@ impl LevelScreen<'_> {
         }
         let first = parse_compile_errors(output)
             .first()
-            .map(|(line, text)| (self.words.program().at_line)(*line, text));
+            .map(|error| (self.words.program().at_line)(error.line, &error.message));
         Message::new(
             strings.does_not_compile,
             first.as_deref().unwrap_or(output),

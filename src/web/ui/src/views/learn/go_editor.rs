@@ -5,7 +5,10 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use ui_base::{
-    command::UiCommand, components::IconButton, drawing::icon::Glyph, platform::browser,
+    command::UiCommand,
+    components::{Button, IconButton},
+    drawing::icon::Glyph,
+    platform::browser,
 };
 use ui_features::{i18n::FeatureStrings as _, tab::Tab};
 use ui_host::{
@@ -72,6 +75,9 @@ pub(super) fn render(pane: PanelProps) -> Html {
     html! {
         <section class="panel learn-editor" aria-label={strings.go_editor} tabindex="-1">
             <Program ..pane />
+            <div class="editor-return">
+                <Button icon={Glyph::Left} onclick={host.on_click(UiCommand::ShowProgramResult(false))}>{ strings.back_to_code }</Button>
+            </div>
             <IconButton icon={Glyph::Cross} label={strings.close_editor} onclick={move |_| set_open(&host, false)} />
         </section>
     }

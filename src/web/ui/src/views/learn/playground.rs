@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::{go_editor, scenes};
 use crate::views::time_bar::{describe_undo, render_undo_buttons};
+use playground_logic::Subject;
 use ui_base::{
     components::{Button, MenuItem, Size, Variant},
     drawing::prose::render_prose,
@@ -15,6 +16,7 @@ use ui_host::{
     PanelProps,
     host::{Host, Session, use_host_value},
 };
+use ui_store::i18n::StoreStrings as _;
 use ui_terminal::terminal::{Console, Usage};
 use units::Micros;
 
@@ -57,6 +59,19 @@ pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
             describe_present(host, words),
         )
     });
+    // A phone has no room for the heap beside the cluster. A lease's details show it.
+    let second_lease = use_host_value(host, |host| {
+        host.read(|session| {
+            let leases = session
+                .world()
+                .leader()
+                .and_then(|leader| session.world().node(leader))?
+                .state()
+                .lessor
+                .iter();
+            leases.map(|(id, _)| id).nth(1)
+        })
+    });
     let (scene, notice) = (
         scene.map(words.scenes().scene),
         describe_present(host, words),
@@ -66,19 +81,25 @@ pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
         (time + SCENE_SETTLE_TIME, text)
     });
     let start_over = scenes::reset_handler(host, None);
+    let toggle_editor = {
+        let host = host.clone();
+        Callback::from(move |_| go_editor::set_open(&host, !is_editing))
+    };
     let tools = html! {
         <>
             <h1 class="unseen">{ scene.map_or(strings.playground, |[title, _]| title) }</h1>
             { scenes::render_scenes_menu(pane) }
             <span class="grow" />
+            if let Some(lease) = second_lease {
+                <span class="phone-only">
+                    <Button variant={Variant::Quiet} size={Size::Small} onclick={pane.follow.select.reform(move |_| Some(Subject::Lease(lease)))}>{ words.store().lease_heap }</Button>
+                </span>
+            }
+            <span class="phone-only"><Button variant={Variant::Quiet} size={Size::Small} title={strings.run_go} onclick={&toggle_editor}>{ "Go" }</Button></span>
             <span class="desktop-only">{ render_undo_buttons(host, words) }</span>
             <Button variant={Variant::Quiet} size={Size::Small} onclick={start_over}>{ strings.start_over }</Button>
             <Announcement text={Some(notice.clone()).filter(|notice| !notice.is_empty()).or(scene.map(|[_, task]| task.replace('`', ""))).unwrap_or_default()} />
         </>
-    };
-    let toggle_editor = {
-        let host = host.clone();
-        Callback::from(move |_| go_editor::set_open(&host, !is_editing))
     };
     let last_choice = html! {
         <button type="button" class="chip" data-act="go-editor" title={strings.run_go} aria-expanded={is_editing.to_string()} onclick={&toggle_editor}>

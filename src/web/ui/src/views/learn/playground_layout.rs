@@ -1,4 +1,5 @@
-//! Arranges the playground: the console on the left, and the store above the cluster on the right.
+//! Arranges the playground: the console on the left, and the store above the cluster on the right. An
+//! open Go editor takes the left, and moves the console below one picture.
 //! `style/playground.css` places the panels by the view's `data-layout`.
 
 use yew::prelude::*;
@@ -37,9 +38,9 @@ pub(super) fn Playground(pane: &PanelProps) -> Html {
     html! {
         <main>
             <div class="learn-console">
-                if is_editor_open { { go_editor::render(pane.clone()) } }
                 <PlaygroundConsole ..pane.clone() />
             </div>
+            if is_editor_open { { go_editor::render(pane.clone()) } }
             { render_splitter(&splitters, left_edge) }
             <Store pane={pane.clone()} is_playground=true>
                 if offers_scenes { <SceneCards ..pane.clone() /> }
