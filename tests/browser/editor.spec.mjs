@@ -111,7 +111,9 @@ test("editor: vi has ordinary Vim habits", async ({ browser, appUrl }) => {
   await expect(codeEditor(user.page, /a\.yaml$/)).toBeFocused();
   await keyboard.type("flciwnew");
   await keyboard.press("Escape");
-  await keyboard.type("j0f/dt,:set nu\n");
+  await keyboard.type("Goextra line");
+  await keyboard.press("Escape");
+  await keyboard.type("u2G0f/dt,:set nu\n");
   await expect(user.page.locator(".cm-lineNumbers")).toBeVisible();
   await keyboard.type(":%s/23\\(79\\)/4\\1/g\n:%s#dir=#&/a/b#\n:%s/PORT/x/\n:q\n");
   await expect(user.page.getByText("E37")).toBeVisible();

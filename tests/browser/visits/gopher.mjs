@@ -59,7 +59,7 @@ async function missing(browser, base) {
   assert.deepEqual(err, [`web.go:3:8: ${says}`]);
   await program(visitor, "web.go");
   await visitor.button("运行").click();
-  await visitor.page.getByRole("alert").filter({ hasText: `第 3 行：${says}` }).waitFor();
+  await visitor.page.locator(".program-errors").filter({ hasText: `第 3 行：${says}` }).waitFor();
   await visitor.leave();
 }
 

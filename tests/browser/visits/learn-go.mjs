@@ -49,7 +49,7 @@ async function waysIn(browser, base) {
   await student.button("Close the Go editor").click();
   await student.enter("go run main.go", "saved <nil>");
   await student.goButton().click();
-  await student.page.locator(".code-line", { hasText: "func Save" }).waitFor();
+  await student.page.locator(".cm-line", { hasText: "func Save" }).waitFor();
   await student.page.goBack();
   await student.atStep(1);
   await student.leave();

@@ -109,13 +109,14 @@ async function values(browser, base) {
   }, "it does not come to its long line");
   const value = now.locator(".code-value");
   await value.waitFor();
-  const [end, start] = await value.evaluate((it) => {
-    const range = document.createRange();
+  const coversCode = await value.evaluate((it) => {
+    const [range, own] = [document.createRange(), it.getBoundingClientRect()];
     range.setStart(it.parentElement, 0);
     range.setEndBefore(it);
-    return [range.getBoundingClientRect().right, it.getBoundingClientRect().left];
+    const meets = (box) => box.right > own.left + 1 && box.left < own.right && box.bottom > own.top + 2 && box.top < own.bottom - 2;
+    return [...range.getClientRects()].some(meets);
   });
-  assert.ok(start >= end, `it covers ${end - start} pixels of code`);
+  assert.ok(!coversCode, "it covers code");
   const row = page.getByRole("group", { name: "Variables", exact: true });
   assert.match(await row.innerText(), /ctx = /);
   await visitor.leave();

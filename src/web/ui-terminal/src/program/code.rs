@@ -17,7 +17,7 @@ use ui_base::{
     drawing::spotlight::use_spotlight,
     go,
     i18n::Strings,
-    platform::announce,
+    platform::announce::{Announcement, AnnouncementKind},
 };
 use units::{Map, Release};
 
@@ -74,7 +74,8 @@ fn current_line(debugging: &Debugging) -> Option<u32> {
 
 /// Whether a value shows only a type, as that of a client, a context or a channel does.
 fn is_opaque(value: &str) -> bool {
-    value.starts_with(['&', '*'])
+    let value = value.trim_start_matches(['&', '*']);
+    value.starts_with('{')
         || value.starts_with(char::is_alphabetic) && value.contains('.') && !value.contains('{')
 }
 
@@ -272,9 +273,10 @@ pub(super) fn Code(props: &Props) -> Html {
         html! {
             <li>
                 <button type="button" onclick={move_caret.reform(move |_| place)}>
-                    if index == 0 && draft.failed_runs > 0 { { announce::render_error_and_read_aloud(text) } } else { { text } }
+                    { &text }
                     if !hint.is_empty() { { "\n" }{ hint } }
                 </button>
+                if index == 0 && draft.failed_runs > 0 { <Announcement first=true cause={AnnouncementKind::Error} text={text.clone()} /> }
             </li>
         }
     });

@@ -22,6 +22,14 @@ pub(super) struct Props {
     pub editing: EditedFile,
 }
 
+/// Vim shows no line after a file's final newline, and always writes that newline.
+fn shown_text(file: &EditedFile) -> &str {
+    file.text
+        .strip_suffix('\n')
+        .filter(|_| file.is_modal)
+        .unwrap_or(&file.text)
+}
+
 #[component]
 pub(super) fn Editor(
     Props {
@@ -32,7 +40,7 @@ pub(super) fn Editor(
     }: &Props,
 ) -> Html {
     let (text, error, is_inserting) = (
-        use_state(|| AttrValue::from(editing.text.clone())),
+        use_state(|| AttrValue::from(shown_text(editing).to_owned())),
         use_state(|| None::<String>),
         use_state_eq(|| false),
     );
@@ -56,7 +64,11 @@ pub(super) fn Editor(
             close.clone(),
             words.language,
         );
-        Callback::from(move |SaveRequest { text, closes }| {
+        let is_modal = editing.is_modal;
+        Callback::from(move |SaveRequest { mut text, closes }| {
+            if is_modal && !text.is_empty() {
+                text.push('\n');
+            }
             let result = host.save_edited_file(&shell, text);
             error.set(result.as_ref().err().map(|why| language.localize(why)));
             if result.is_ok() && closes {

@@ -1,6 +1,6 @@
 // Editing a file from a shell: saving, closing, and Vim for those who ran `vi`.
 
-import { Compartment, Prec } from "@codemirror/state";
+import { Compartment, EditorState, Prec } from "@codemirror/state";
 import { EditorView, ViewPlugin, drawSelection, keymap, lineNumbers } from "@codemirror/view";
 import * as vimPackage from "@replit/codemirror-vim";
 
@@ -20,10 +20,10 @@ const IGNORED_VALUES = "tabstop ts shiftwidth sw softtabstop sts laststatus back
 const openFiles = new WeakMap();
 const numbers = new Compartment();
 
-/** Like Vim, this ends the last line with a newline. @param {EditorView} view @param {"save" | "save-and-close"} kind */
+/** @param {EditorView} view @param {"save" | "save-and-close"} kind */
 function write(view, kind) {
   const [file, text] = [openFiles.get(view), view.state.doc.toString()];
-  if (file?.report(kind, text && !text.endsWith("\n") ? `${text}\n` : text)) file.saved = text;
+  if (file?.report(kind, text)) file.saved = text;
 }
 
 /**
@@ -77,10 +77,36 @@ for (const name of IGNORED_VALUES.split(" ")) Vim.defineOption(name, "", "string
 /** @param {EditorView} view */
 const isInserting = (view) => getCM(view)?.state.vim?.insertMode ?? true;
 
+/** Makes one step of undo out of a command such as `ciw` and the text that is then typed, as Vim does. */
+function groupInsertions() {
+  /** @type {EditorView | undefined} */
+  let editor;
+  /** The text before the latest key in normal mode. @type {import("@codemirror/state").Text | undefined} */
+  let before;
+  return [
+    EditorView.domEventObservers({
+      keydown(_, view) {
+        editor = view;
+        if (!isInserting(view)) before = view.state.doc;
+      },
+    }),
+    EditorState.transactionFilter.of((transaction) => {
+      const { changes, selection, effects, scrollIntoView, startState } = transaction;
+      const continues = editor && isInserting(editor) && before && before !== startState.doc && !changes.empty;
+      const isExcluded = ["undo", "redo", "input.type.compose"].some((event) => transaction.isUserEvent(event));
+      // The history always adds a composition to its latest step.
+      return continues && !isExcluded
+        ? { changes, selection, effects, scrollIntoView, userEvent: "input.type.compose" }
+        : transaction;
+    }),
+  ];
+}
+
 /** @param {Report} report */
 export const viMode = (report) => [
   Prec.highest(vim()),
   drawSelection(),
+  groupInsertions(),
   numbers.of([]),
   ViewPlugin.define((view) => {
     openFiles.set(view, { report, saved: view.state.doc.toString() });
@@ -110,8 +136,14 @@ function runTypedExit(view, report) {
   const { doc, selection } = view.state;
   const line = doc.lineAt(selection.main.head);
   if (!/^:(wq?|x|q)!?$/.test(line.text) || selection.main.head !== line.to || !isInserting(view)) return false;
+  const isLastLineInVim = line.to === doc.length && openFiles.has(view);
   if (line.text.startsWith(":q")) report("close");
-  else report("save-and-close", doc.sliceString(0, line.from) + doc.sliceString(Math.min(line.to + 1, doc.length)));
+  else
+    report(
+      "save-and-close",
+      doc.sliceString(0, Math.max(0, line.from - Number(isLastLineInVim))) +
+        doc.sliceString(Math.min(line.to + 1, doc.length)),
+    );
   return true;
 }
 

@@ -41,8 +41,6 @@ export function substitute(doc, argument, [first, last], lastPattern) {
   const changes = [];
   for (let number = Math.max(1, first); number <= Math.min(last, doc.lines); number += 1) {
     const { from, text } = doc.line(number);
-    // Vim has no line after the final newline.
-    if (number === doc.lines && number > 1 && !text) break;
     for (const match of [...text.matchAll(expression)].slice(0, flags.includes("g") ? Infinity : 1))
       changes.push({
         from: from + match.index,
