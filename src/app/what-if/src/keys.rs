@@ -226,7 +226,7 @@ fn tabulate(
                 if time.since(*start) < SAME_MOMENT
                     && changed.iter().all(|change| change.0 != track) =>
             {
-                changed.push((track, version))
+                changed.push((track, version));
             }
             _ => moments.push((time, vec![(track, version)])),
         }

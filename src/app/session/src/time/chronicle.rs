@@ -150,7 +150,7 @@ impl Chronicle {
                     self.faults.push_back(FaultRecord { at, what });
                 }
                 TimelineEvent::CreatedId(run, id) => {
-                    self.created_ids.push_back(CreatedId { at, run, id })
+                    self.created_ids.push_back(CreatedId { at, run, id });
                 }
                 TimelineEvent::Request(run, key) => requests.push((run, key)),
                 TimelineEvent::Typed(command, line) => {

@@ -24,7 +24,7 @@ impl Host {
         match &mut path.what_if {
             Some(WhatIf::Replaced(Some(text))) => self.set_panel_state(EDIT_KEY, header + text),
             Some(WhatIf::Replaced(text)) => {
-                *text = Some(self.panel_state(EDIT_KEY).strip_prefix(&header)?.to_owned())
+                *text = Some(self.panel_state(EDIT_KEY).strip_prefix(&header)?.to_owned());
             }
             _ => {}
         }

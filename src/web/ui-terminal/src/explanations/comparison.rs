@@ -130,7 +130,7 @@ pub(super) fn ComparisonView(
         Callback::from(move |inner| {
             host.dispatch(UiCommand::Explain(Some(
                 path.clone().with_replay_explanation(Some(inner)),
-            )))
+            )));
         })
     };
     let error = task

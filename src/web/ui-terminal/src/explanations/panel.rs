@@ -198,7 +198,7 @@ fn OpenPanel(
     let open = |next: fn(ExplanationPath, usize) -> ExplanationPath| {
         let (host, path) = (host.clone(), path.clone());
         Callback::from(move |index| {
-            host.dispatch(UiCommand::Explain(Some(next(path.clone(), index))))
+            host.dispatch(UiCommand::Explain(Some(next(path.clone(), index))));
         })
     };
     let error = crashes

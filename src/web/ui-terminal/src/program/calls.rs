@@ -32,7 +32,7 @@ pub(super) fn Calls(
 ) -> Html {
     let (strings, number) = (pane.words.program(), *chosen);
     use_effect_with(number, |_| {
-        ui_base::platform::browser::scroll_within_panel(".program-calls [aria-pressed=true]")
+        ui_base::platform::browser::scroll_within_panel(".program-calls [aria-pressed=true]");
     });
     let render_call = |call: &GoCall| {
         let own = call.number;

@@ -120,7 +120,7 @@ fn mark_lines(props: &Props, spots: &[u32]) -> Vec<LineMark> {
         .flat_map(|routine| routine.places.iter().enumerate().rev())
     {
         change(*line, &|mark| {
-            mark.at = Some(if depth == 0 { "now" } else { "calls" })
+            mark.at = Some(if depth == 0 { "now" } else { "calls" });
         });
     }
     for (index, effect) in (0..).zip(&debugging.effects) {
@@ -138,7 +138,7 @@ fn mark_lines(props: &Props, spots: &[u32]) -> Vec<LineMark> {
         let why = Some(why).filter(|_| is_clickable && debugging.offers_why);
         change(effect.line, &|mark| {
             mark.notes
-                .extend([result.clone()].into_iter().chain(why.clone()))
+                .extend([result.clone()].into_iter().chain(why.clone()));
         });
     }
     if let Some((line, routine)) = current_line(debugging)
@@ -162,7 +162,7 @@ fn mark_lines(props: &Props, spots: &[u32]) -> Vec<LineMark> {
             .collect();
         if !values.is_empty() {
             change(line, &|mark| {
-                mark.notes.push(note("code-value", values.join("  ")))
+                mark.notes.push(note("code-value", values.join("  ")));
             });
         }
     }
@@ -211,7 +211,7 @@ fn use_reveal(props: &Props, spots: &[u32]) -> (Option<Reveal>, Callback<(u32, u
                 .first()
                 .filter(|_| *count > 0)
                 .map(|error| error.line),
-        )
+        );
     });
     use_memo(props.edit_requests, |count| {
         if *count > 0 {

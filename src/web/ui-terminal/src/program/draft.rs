@@ -237,7 +237,7 @@ pub(super) fn use_draft(host: &Host, language: Language) -> (Draft, Callback<Dra
         );
         let timer = is_edited.then(|| {
             Timeout::new(CHECK_DELAY_MS, move || {
-                checked.set((draft.name.clone(), draft.check(&host)))
+                checked.set((draft.name.clone(), draft.check(&host)));
             })
         });
         move || drop(timer)

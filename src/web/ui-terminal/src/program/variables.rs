@@ -69,7 +69,7 @@ pub(super) fn render_variables(
             .target_unchecked_into::<web_sys::Element>()
             .has_attribute("open")
         {
-            true => _ = expanded.borrow_mut().insert(own.clone()),
+            true => expanded.borrow_mut().insert(own.clone()),
             false => _ = expanded.borrow_mut().remove(&own),
         };
         match summary == *text {

@@ -92,7 +92,7 @@ pub(super) fn Editor(
             _ = on_save.emit(SaveRequest {
                 text: text.clone(),
                 closes: true,
-            })
+            });
         }
     };
     let (kind, status) = match (editing.is_modal, *is_inserting) {

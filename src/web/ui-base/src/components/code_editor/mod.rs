@@ -167,7 +167,7 @@ pub fn CodeEditor(props: &CodeEditorProps) -> Html {
         let (status, id) = (status.clone(), props.id.clone());
         use_effect_with(props.reveal, move |reveal| match reveal {
             Some(reveal) if reveal.takes_focus && *status == Status::Listing => {
-                status.set(Status::Loading(1))
+                status.set(Status::Loading(1));
             }
             Some(Reveal { line, .. }) if *status != Status::Ready => {
                 browser::center_if_out_of_view(

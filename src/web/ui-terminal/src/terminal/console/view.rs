@@ -64,7 +64,7 @@ impl Reducible for View {
             Change::Edit(id) => (next.edited_entry, next.open_entry) = (id, None),
             Change::Search(is_on) => next.is_searching = is_on,
             Change::ShowLatest => {
-                (next.earlier_pages, next.open_entry, next.edited_entry) = (0, None, None)
+                (next.earlier_pages, next.open_entry, next.edited_entry) = (0, None, None);
             }
         }
         Rc::new(next)

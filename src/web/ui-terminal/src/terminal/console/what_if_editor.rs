@@ -116,7 +116,7 @@ pub(super) fn WhatIfEditor(
                 event
                     .target_unchecked_into::<web_sys::HtmlTextAreaElement>()
                     .value(),
-            )
+            );
         }
     };
     let choice = |label: Html, new: String| html! { <Button size={Size::Small} onclick={compare.reform(move |_| new.clone())}>{ label }</Button> };

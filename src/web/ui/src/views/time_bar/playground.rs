@@ -196,7 +196,7 @@ fn render_timeline_switch(pane: &PanelProps) -> Option<Html> {
             &event
                 .target_unchecked_into::<web_sys::HtmlSelectElement>()
                 .value(),
-        )
+        );
     };
     let option = |(index, name): (usize, &String)| {
         let label = if index == 0 && name == "main" {
