@@ -1,6 +1,9 @@
 // The Go editor and debugger in the playground, and `vi`.
 
+import { pathToFileURL } from "node:url";
+
 import { violations } from "./axe.mjs";
+import { distPath } from "./build.mjs";
 import { codeEditor } from "./editor.mjs";
 import { Learner } from "./learn.mjs";
 import { expectError } from "./page-errors.mjs";
@@ -121,4 +124,11 @@ test("editor: vi has ordinary Vim habits", async ({ browser, appUrl }) => {
   await expect(user.prompt()).toBeFocused();
   expect((await user.exec("cat a.yaml")).stdout).toBe("name: new value\ndir=/a/b,x\nport 479 479\n");
   await user.leave();
+});
+
+test("editor: it works in the single-file app, from a disk", async ({ page }) => {
+  await page.goto(`${pathToFileURL(distPath("etcdscope.html"))}?lang=en${SCENE}`);
+  await codeEditor(page, "Source code").fill('package main\n\nfunc main() { println(6 * 7, "offline") }\n');
+  await page.keyboard.press("Control+Enter");
+  await expect(page.locator(".row", { hasText: "42 offline" })).toBeVisible();
 });

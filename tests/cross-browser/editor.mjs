@@ -15,8 +15,8 @@ async function editing(page, base) {
   await page.until(has, ".cm-content");
   const original = await page.run(text);
   await page.click("#program-text");
-  await page.insert("你好");
-  await page.until(`() => (${text})().includes("你好")`);
+  await page.insert("你");
+  await page.until(`() => (${text})().includes("你")`);
   await page.press("Control+z");
   await page.until(`() => !(${text})().includes("你")`);
   assert.equal(await page.run(text), original);

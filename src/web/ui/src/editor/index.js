@@ -39,6 +39,9 @@ import { theme } from "./theme.js";
 /** The page sees these as events of the shadow host, which is no text field, so they would trigger shortcuts. */
 const PRIVATE_EVENTS = ["keydown", "keyup", "keypress", "beforeinput", "input", "paste", "cut", "copy"];
 
+/** How long after Escape a Tab leaves the editor, unless another key comes first. */
+const LEAVING_MS = 60_000;
+
 /** Returns the line and the offset in it at a point of the listing. @param {[number, number]} point */
 function placeInListing([x, y]) {
   const line = document.elementFromPoint(x, y)?.closest(".code-line");
@@ -76,6 +79,10 @@ function extensionsOfKind({ kind, breakpoints: lines }, report, sync) {
     lines ? breakpoints(report) : lineNumbers(),
     EditorView.lineWrapping,
     goLanguage(report),
+    // Tab leaves the editor after any Escape, also after one that has closed the search or cleared the selection.
+    EditorView.domEventObservers({
+      keyup: (event, view) => keyName(event) === "Escape" && view.setTabFocusMode(LEAVING_MS),
+    }),
     indentUnit.of("\t"),
     EditorState.tabSize.of(matchMedia("(max-width: 719px)").matches ? 2 : 4),
     [indentOnInput(), bracketMatching(), closeBrackets()],
