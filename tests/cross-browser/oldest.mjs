@@ -37,6 +37,9 @@ const SPARED = {
 
 /** The same in scripts. */
 const SPARED_IN_SCRIPTS = {
+  ".annotation": "a method of CodeMirror",
+  ".caretPositionFromPoint": "used only where it exists",
+  ".caretRangeFromPoint": "used only where it exists",
   ".capture": "of listeners' options, which the table does not list by name",
   ".bytes": "a property of our own objects",
   ".dispose": "a method of the xz decoder",
@@ -138,7 +141,8 @@ export function scripts() {
   const all = ["src/web/ui", distPath()].flatMap((it) => {
     const folder = new URL(`${it}/`, ROOT);
     const files = readdirSync(folder, { recursive: true }).filter((file) => /(?<!search\.\w\w)\.js$/.test(file));
-    return files.map((file) => readFileSync(new URL(file, folder), "utf8"));
+    // The editor's bundle is mostly CodeMirror, whose own members have the names of newer browser APIs.
+    return files.filter((file) => !/^editor[^/]*$/.test(file)).map((file) => readFileSync(new URL(file, folder), "utf8"));
   });
   return all.join("\n");
 }
