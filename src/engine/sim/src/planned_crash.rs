@@ -23,7 +23,7 @@ pub enum CrashStep {
     Synced,
     /// This many followers have synced the entry.
     Confirmed(u8),
-    /// The leader has committed the entry, and has told nobody.
+    /// The leader has committed the entry, but has not announced that.
     Committed,
     /// The leader has sent the new commit index to its followers.
     Announced,

@@ -68,7 +68,7 @@ pub enum Input {
         command: i64,
         call: u32,
     },
-    /// Draws all timings anew from this moment on.
+    /// Reseeds all random timings from this moment on.
     Reseed(u64),
 }
 
