@@ -47,8 +47,8 @@ async function everyField(browser, base) {
   await check(".program-edit", ".picture[data-picture=program]");
   await check("#command", ".terminal");
   await student.tab("Playground").tap();
-  await student.goButton().tap();
   await check("#command", ".terminal");
+  await student.goButton().tap();
   await check(".code", ".learn-editor");
   await student.chooseFromMenu("Open in the Workbench");
   await student.paste('func Greet() {\n\tfmt.Println("good", "morning")\n}');

@@ -36,7 +36,7 @@ pub(crate) fn use_keyboard_tracking() {
     });
 }
 
-fn listen() -> Option<[EventListener; 4]> {
+fn listen() -> Option<[EventListener; 5]> {
     let window = browser::window().filter(|_| is_touch_screen() && !browser::is_in_iframe())?;
     let viewport: EventTarget = Reflect::get(&window, &"visualViewport".into())
         .ok()?
@@ -48,7 +48,17 @@ fn listen() -> Option<[EventListener; 4]> {
         let (viewport, full_size) = (viewport.clone(), full_size.clone());
         EventListener::new(target, name, move |_| _ = update(&viewport, &full_size))
     };
+    // An editor that is still loading gets the focus after the tap.
+    let on_editor_focus = {
+        let (viewport, full_size) = (viewport.clone(), full_size.clone());
+        EventListener::new(&window, "focusin", move |_| {
+            if browser::element_exists(".code-editor:focus") {
+                update(&viewport, &full_size);
+            }
+        })
+    };
     Some([
+        on_editor_focus,
         on(&viewport, "resize"),
         on(&viewport, "scroll"),
         on(&window, "click"),
