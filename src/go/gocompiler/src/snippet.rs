@@ -1,6 +1,8 @@
 //! Completes a snippet that was copied from an article, such as one function, into a program.
 
-use super::{editor::append_main, infer_imports, parse, syntax::File};
+use super::{
+    editor::append_main, infer_imports, library::current_import_path, parse, syntax::File,
+};
 
 const PACKAGE_CLAUSE: &str = "package main\n\n";
 
@@ -27,7 +29,7 @@ pub(super) fn complete_snippet(text: &str, comment: &str) -> Option<String> {
         format!("{text}\n"),
         // The last brace is easily lost when copying.
         format!("{text}\n}}\n"),
-        format!("func main() {{\n{text}\n}}\n"),
+        format!("func main() {{\n{}\n}}\n", indent(text)),
     ];
     let (file, mut body) = readings
         .into_iter()
@@ -49,9 +51,24 @@ pub(super) fn complete_snippet(text: &str, comment: &str) -> Option<String> {
             !imported.any(|import| package_name(&import.path) == package_name(path))
                 && is_undeclared(&body, package_name(path))
         })
-        .map(|path| format!("import {path:?}\n"))
+        .map(|path| format!("import {:?}\n", current_import_path(path)))
         .collect();
     Some(format!("{PACKAGE_CLAUSE}{imports}\n{body}"))
+}
+
+/// Indents statements by one level, unless that would change a raw string.
+fn indent(text: &str) -> String {
+    if text.contains('`') {
+        return text.to_owned();
+    }
+    let lines = text.lines().map(|line| {
+        if line.is_empty() {
+            String::new()
+        } else {
+            format!("\t{line}")
+        }
+    });
+    lines.collect::<Vec<_>>().join("\n")
 }
 
 fn package_name(path: &str) -> &str {
@@ -76,6 +93,16 @@ fn is_undeclared(text: &str, name: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use crate::{compile, package_loader, with_generated_main};
+
+    #[test]
+    fn statements_are_indented_and_import_the_current_client() {
+        let program = with_generated_main("cli.Get(ctx, \"a\")", "").expect("it is a statement");
+        assert!(program.contains("func main() {\n\tcli.Get("), "{program}");
+        assert!(
+            program.contains("\"go.etcd.io/etcd/client/v3\""),
+            "{program}"
+        );
+    }
 
     #[test]
     fn snippets_become_programs_that_compile() {

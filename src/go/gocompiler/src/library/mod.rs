@@ -225,6 +225,12 @@ pub(super) fn import_path_for_name(name: &str) -> Option<&'static str> {
     })
 }
 
+/// Returns the path that a package of etcd has had since 3.5. Other paths are returned as they are.
+pub(super) fn current_import_path(path: &'static str) -> &'static str {
+    let client = CLIENT_PACKAGES.iter().find(|client| client.0[1] == path);
+    client.map_or(path, |client| client.0[0])
+}
+
 /// Returns the import paths of the supported packages outside Go's standard library.
 pub fn third_party_packages() -> impl Iterator<Item = &'static str> {
     let bundled = PACKAGES.iter().map(|package| package.0);
