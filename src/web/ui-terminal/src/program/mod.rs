@@ -191,7 +191,7 @@ fn Editor(pane: &PanelProps) -> Html {
                     if let Some(run) = shown.as_ref().filter(running) { { controls::render_goroutine_picker(run, routine.as_ref(), &on_select, strings) } }
                 </div>
                 if let Some(run) = shown.clone() {
-                    <output::Output pane={pane.clone()} run={run.clone()} />
+                    if is_paused && chosen_call.is_none() { <output::Output pane={pane.clone()} run={run.clone()} /> }
                     if let Some(chosen) = chosen_call { <calls::Calls pane={pane.clone()} {run} {chosen} {offers_why} on_click={on_call} /> }
                 }
                 { controls::render_foot(&context, calls_button) }

@@ -1,10 +1,9 @@
-//! What a program has printed, shown below its code while the Workbench hides the terminal.
+//! What a program has printed, shown below its code where the editor hides the console.
 
 use yew::prelude::*;
 
 use crate::i18n::TerminalStrings as _;
 use session::{PaneData, view::LineKind};
-use ui_base::command::{Layout, PanelId};
 use ui_host::use_panel_updates;
 
 /// The number of lines shown. The terminal has the earlier ones.
@@ -19,15 +18,6 @@ pub(super) struct Props {
 #[component]
 pub(super) fn Output(props: &Props) -> Html {
     let pane = use_panel_updates(&props.pane, PaneData::Shells);
-    let shows_terminal = |layout: Layout| {
-        layout
-            .panels
-            .visible_panels(layout.shape)
-            .contains(&PanelId::Terminal)
-    };
-    if use_context::<Layout>().is_none_or(shows_terminal) {
-        return Html::default();
-    }
     let lines = pane
         .host
         .read(|session| session.shell_lines_from(&props.run.shell, 0));

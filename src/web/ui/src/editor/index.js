@@ -19,6 +19,7 @@ import { marks, offsetOf, setMarks } from "./marks.js";
 import { CHINESE_PHRASES } from "./phrases.js";
 import { TextSync } from "./text-sync.js";
 import { theme } from "./theme.js";
+import { wrapping } from "./wrapping.js";
 
 /**
  * @typedef {(kind: string, text?: string, number?: number) => unknown} Report
@@ -77,7 +78,7 @@ function extensionsOfKind({ kind, breakpoints: lines }, report, sync) {
   const run = () => (sync.flush(), setTimeout(() => report("run")), true);
   return [
     lines ? breakpoints(report) : lineNumbers(),
-    EditorView.lineWrapping,
+    wrapping,
     goLanguage(report),
     // Tab leaves the editor after any Escape, also after one that has closed the search or cleared the selection.
     EditorView.domEventObservers({

@@ -1,9 +1,9 @@
 // Syntax colors for Go and for lessons, and the completion of Go, which the app's compiler supplies.
 
-import { acceptCompletion, autocompletion } from "@codemirror/autocomplete";
+import { acceptCompletion, autocompletion, completionStatus } from "@codemirror/autocomplete";
 import { goLanguage as goSyntax } from "@codemirror/lang-go";
 import { HighlightStyle, StreamLanguage, syntaxHighlighting, syntaxTree } from "@codemirror/language";
-import { keymap } from "@codemirror/view";
+import { EditorView, keymap } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 
 /** These come first, before the client's many `Alarm…` and `Auth…` methods. */
@@ -51,5 +51,10 @@ export const goLanguage = (report) => [
   colors,
   goSyntax,
   autocompletion({ override: [completeMember(report)], icons: false }),
+  // The half-typed name is an error, which the style sheets don't show meanwhile.
+  EditorView.updateListener.of(({ view, state }) => {
+    if (view.root instanceof ShadowRoot)
+      view.root.host.toggleAttribute("data-completing", completionStatus(state) === "active");
+  }),
   keymap.of([{ key: "Tab", run: acceptCompletion }]),
 ];
