@@ -12,7 +12,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-var addr = flag.String("addr", "http://127.0.0.1:2379", "etcd's address; several with commas between")
+var addr = flag.String("addr", "http://127.0.0.1:2379", "comma-separated etcd endpoints")
 
 var cli *clientv3.Client
 

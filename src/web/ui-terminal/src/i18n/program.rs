@@ -21,6 +21,10 @@ ui_base::texts! {
 
     programs: &'static str = "Program", "程序";
 
+    /// The groups in the list of programs.
+    examples: &'static str = "Examples", "示例";
+    from_lessons: &'static str = "From the lessons", "课程里的程序";
+
     /// Accessible name of the editor.
     text: &'static str = "Source code", "源代码";
 
@@ -221,6 +225,7 @@ fn example_topic(name: &str) -> (&'static str, &'static str) {
             "put, lease, get, delete, watch",
             "put、租约、get、delete、watch",
         ),
+        "client-tutorial.go" => ("old revisions, and an expiry", "历史版本与租约到期"),
         "stale.go" => ("stale reads", "读到过时数据"),
         "discovery.go" => ("service discovery", "服务发现"),
         "config.go" => ("publish and subscribe", "发布与订阅"),

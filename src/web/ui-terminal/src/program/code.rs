@@ -7,7 +7,7 @@ use super::{
     draft::{Draft, EDITOR_ID},
     effects::LineAnnotation,
     highlight::{highlight_lines, render_piece},
-    variables::summarize,
+    variables::shorten,
 };
 use crate::i18n::TerminalStrings as _;
 use lesson::Target;
@@ -20,9 +20,6 @@ use ui_base::{
     platform::announce::{Announcement, AnnouncementKind},
 };
 use units::{Map, Release};
-
-/// The number of characters of a value that stand beside the current line.
-const INLINE_VALUE_CHARS_MAX: usize = 32;
 
 /// A click on the result of the call with this number, or on its *Why?*.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,7 +35,7 @@ pub(super) struct Debugging {
     pub routines: Vec<GoroutineSnapshot>,
     /// The positions of goroutines in other runs of this program, as a run label and a line number.
     pub beside: Vec<(String, u32)>,
-    /// The outcome of the latest etcd call on each line.
+    /// The outcomes of the etcd calls, by line.
     pub effects: Vec<LineAnnotation>,
     /// The selected goroutine.
     pub selected: Option<GoroutineSnapshot>,
@@ -70,13 +67,6 @@ pub(super) struct Props {
 
 fn current_line(debugging: &Debugging) -> Option<u32> {
     Some(debugging.selected.as_ref()?.places.first()?.1)
-}
-
-/// Whether a value shows only a type, as that of a client, a context or a channel does.
-fn is_opaque(value: &str) -> bool {
-    let value = value.trim_start_matches(['&', '*']);
-    value.starts_with('{')
-        || value.starts_with(char::is_alphabetic) && value.contains('.') && !value.contains('{')
 }
 
 fn note(class: &'static str, text: String) -> LineNote {
@@ -135,7 +125,9 @@ fn mark_lines(props: &Props, spots: &[u32]) -> Vec<LineMark> {
             action: Some(2 * index + 1),
             ..note("code-effect", props.words.explanations().why.to_owned())
         };
-        let why = Some(why).filter(|_| is_clickable && debugging.offers_why);
+        let next = debugging.effects.get(index as usize + 1);
+        let is_last = next.is_none_or(|next| next.line != effect.line);
+        let why = Some(why).filter(|_| is_clickable && is_last && debugging.offers_why);
         change(effect.line, &|mark| {
             mark.notes
                 .extend([result.clone()].into_iter().chain(why.clone()));
@@ -151,14 +143,11 @@ fn mark_lines(props: &Props, spots: &[u32]) -> Vec<LineMark> {
             .lines()
             .nth(line.saturating_sub(1) as usize)
             .unwrap_or_default();
-        // Anything longer is below the code.
-        let values = routine.values.iter().filter(|value| {
-            mentions_identifier(code, &value.name)
-                && value.text.chars().count() <= INLINE_VALUE_CHARS_MAX
-                && !is_opaque(&value.text)
-        });
-        let values: Vec<String> = values
-            .map(|value| format!("{} = {}", value.name, summarize(&value.text)))
+        let values: Vec<String> = routine
+            .values
+            .iter()
+            .filter(|value| mentions_identifier(code, &value.name))
+            .filter_map(|value| Some(format!("{} = {}", value.name, shorten(&value.text)?)))
             .collect();
         if !values.is_empty() {
             change(line, &|mark| {

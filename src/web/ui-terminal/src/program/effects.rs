@@ -1,4 +1,4 @@
-//! Annotates each line of a running program with what its latest call caused.
+//! Annotates each line of a running program with what its calls caused.
 
 use super::variables::summarize;
 use crate::i18n::{TerminalStrings as _, program::Program};
@@ -8,6 +8,9 @@ use session::{
     view::{CallStatus, EntryAction, GoCall, GoRun},
 };
 use ui_base::i18n::Strings;
+
+/// A line in a longer loop shows only its latest call.
+const MAX_CALLS_PER_LINE: usize = 3;
 
 /// The number of entries at the end of each log that are searched for a call's entry.
 const MAX_ENTRIES_SEARCHED: u64 = 40;
@@ -36,7 +39,7 @@ fn describe_response(session: &Session, call: (u64, u32), strings: &Program) -> 
     }
 }
 
-/// Returns an annotation for each source line that has called etcd, and one for the line at which
+/// Returns annotations for the source lines that have called etcd, and one for the line at which
 /// the program is frozen. If a `shell` name is given, call annotations start with that name, to
 /// tell runs of the same program apart.
 pub(super) fn annotate_lines(
@@ -88,11 +91,17 @@ pub(super) fn annotate_lines(
             call: None,
         });
     let mut annotations = Vec::from_iter(frozen);
-    for call in run.calls.iter().rev() {
-        if annotations
-            .iter()
-            .all(|annotation| annotation.line != call.line)
-        {
+    let mut by_line = std::collections::BTreeMap::<u32, Vec<&GoCall>>::new();
+    for call in &run.calls {
+        by_line.entry(call.line).or_default().push(call);
+    }
+    for calls in by_line.values() {
+        let count = if calls.len() > MAX_CALLS_PER_LINE {
+            1
+        } else {
+            calls.len()
+        };
+        for call in &calls[calls.len() - count..] {
             let (kind, text) = describe(call);
             let text = shell.map_or_else(|| text.clone(), |shell| format!("{shell}: {text}"));
             annotations.push(LineAnnotation {

@@ -137,6 +137,9 @@ impl FileControls<'_> {
         others.retain(|name| !samples.contains(name));
         others.arrange();
         others.dedup();
+        let (examples, from_lessons): (Vec<&String>, Vec<&String>) = samples
+            .iter()
+            .partition(|name| !(strings.program().topic)(name).is_empty());
         let option = |name: &String| {
             let about = (strings.program().topic)(name);
             let dash = if about.is_empty() { "" } else { " · " };
@@ -165,7 +168,9 @@ impl FileControls<'_> {
         html! {
             <>
                 <Field><select class="program-name" aria-label={strings.program().programs} {onchange}>
-                    { for others.iter().chain(&samples).map(option) }
+                    { for others.iter().map(option) }
+                    <optgroup label={strings.program().examples}>{ for examples.into_iter().map(option) }</optgroup>
+                    <optgroup label={strings.program().from_lessons}>{ for from_lessons.into_iter().map(option) }</optgroup>
                 </select></Field>
                 <Button variant={Variant::Quiet} onclick={new}>
                     { strings.program().new }

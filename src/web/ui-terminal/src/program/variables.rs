@@ -12,6 +12,9 @@ use units::Set;
 /// A longer value can be expanded.
 const SUMMARY_CHARS_MAX: usize = 60;
 
+/// The number of characters of a value that stand beside the current line.
+const INLINE_CHARS_MAX: usize = 32;
+
 /// Returns each character of a formatted value, with whether it is outside a string.
 fn classify(value: &str) -> impl Iterator<Item = (char, bool)> {
     let (mut is_quoted, mut is_escaped) = (false, false);
@@ -29,6 +32,24 @@ pub(super) fn summarize(value: &str) -> String {
         .take(SUMMARY_CHARS_MAX)
         .chain(value.chars().nth(SUMMARY_CHARS_MAX).map(|_| '…'))
         .collect()
+}
+
+/// Returns a value as it stands beside the current line: whole, or else with the fields that fit. Returns `None`
+/// for a value that shows only its type, as a client, a context or a channel does.
+pub(super) fn shorten(value: &str) -> Option<String> {
+    let bare = value.trim_start_matches(['&', '*']);
+    let is_type =
+        bare.starts_with(char::is_alphabetic) && bare.contains('.') && !bare.contains('{');
+    if is_type || bare.starts_with("{…") {
+        return None;
+    }
+    if value.chars().count() <= INLINE_CHARS_MAX {
+        return Some(value.to_owned());
+    }
+    let start: Vec<(char, bool)> = classify(value).take(INLINE_CHARS_MAX + 1).collect();
+    let end = start.iter().rposition(|each| *each == (' ', true))?;
+    let fields: String = start[..end].iter().map(|each| each.0).collect();
+    Some(format!("{fields} …"))
 }
 
 /// Puts each field and element on its own line.
@@ -89,7 +110,18 @@ pub(super) fn render_variables(
 
 #[cfg(test)]
 mod tests {
-    use super::indent;
+    use super::{indent, shorten};
+
+    #[test]
+    fn a_long_value_keeps_the_fields_that_fit_beside_the_code() {
+        let lease = "&{ID:7587869753155676417 TTL:5 Error:\"\" Header:&{Revision:3}}";
+        assert_eq!(
+            shorten(lease).as_deref(),
+            Some("&{ID:7587869753155676417 TTL:5 …")
+        );
+        assert_eq!(shorten("21").as_deref(), Some("21"));
+        assert_eq!(shorten("*clientv3.Client"), None);
+    }
 
     #[test]
     fn indenting_leaves_strings_whole() {
