@@ -29,7 +29,7 @@ pub(super) fn complete_snippet(text: &str, comment: &str) -> Option<String> {
         format!("{text}\n"),
         // The last brace is easily lost when copying.
         format!("{text}\n}}\n"),
-        format!("func main() {{\n{}\n}}\n", indent(text)),
+        wrap_statements(text),
     ];
     let (file, mut body) = readings
         .into_iter()
@@ -54,6 +54,30 @@ pub(super) fn complete_snippet(text: &str, comment: &str) -> Option<String> {
         .map(|path| format!("import {:?}\n", current_import_path(path)))
         .collect();
     Some(format!("{PACKAGE_CLAUSE}{imports}\n{body}"))
+}
+
+/// Puts statements into `main`, with sample values for `key` and `value`, and time for goroutines to run.
+fn wrap_statements(text: &str) -> String {
+    let samples = [("key", "hello"), ("value", "world")].into_iter();
+    let is_argument = |name: &str| {
+        [",", ")"]
+            .iter()
+            .any(|end| text.contains(&format!(", {name}{end}")))
+            && !text.contains(&format!("{name} :="))
+    };
+    let samples = samples.filter(|(name, _)| is_argument(name) && is_undeclared(text, name));
+    let mut lines: Vec<String> = samples
+        .map(|(name, value)| format!("{name} := {value:?}"))
+        .collect();
+    lines.push(text.to_owned());
+    if text
+        .lines()
+        .last()
+        .is_some_and(|line| line.starts_with("go "))
+    {
+        lines.push("time.Sleep(time.Minute)".to_owned());
+    }
+    format!("func main() {{\n{}\n}}\n", indent(&lines.join("\n")))
 }
 
 /// Indents statements by one level, unless that would change a raw string.
@@ -111,6 +135,8 @@ mod tests {
             "func Unclosed(key string) {\n\tcli.Get(context.TODO(), key)",
             "var cli *clientv3.Client\nfunc init() {\n\tcli, _ = clientv3.New(clientv3.Config{})\n}",
             "import \"fmt\"\nfunc main() {\n\tfmt.Println(time.Second)\n}",
+            "cli.Put(ctx, key, value)",
+            "go cli.Watch(ctx, key)",
             "log, err := cli.Get(ctx, \"a\")\nfmt.Println(log.Count, err)",
         ] {
             let program = with_generated_main(snippet, "Added").expect(snippet);

@@ -51,7 +51,7 @@ pub fn complete_program(text: &str, comment: &str) -> Option<String> {
     {
         return gocompiler::with_generated_main(text, comment);
     }
-    let body: String = text
+    let mut body: String = text
         .lines()
         .flat_map(|line| {
             [
@@ -61,6 +61,14 @@ pub fn complete_program(text: &str, comment: &str) -> Option<String> {
             ]
         })
         .collect();
+    if text
+        .trim_end()
+        .lines()
+        .last()
+        .is_some_and(|line| line.trim().starts_with("go "))
+    {
+        body.push_str("\tselect {}\n");
+    }
     gocompiler::with_generated_main(
         &format!("func main() {{\n{body}}}\n{TUTORIAL_SOURCE}"),
         comment,
