@@ -101,8 +101,8 @@ sentences! {
         "客户端一直等到 revision {revision} 删除了 `{key}`，也就是锁队列里排在它前面的 key。";
 
     ReadConfirmed(leader: String, acks: u32, voters: u32)
-        "The read was linearizable, so it was up to date: {acks} of {voters} voting members first confirmed that {leader} still led.",
-        "这是线性一致读，结果是最新的：{voters} 个投票成员中有 {acks} 个先确认了 {leader} 仍是 Leader。";
+        "The read was linearizable, so the member had every earlier write before it answered: {acks} of {voters} voting members first confirmed that {leader} still led.",
+        "这是线性一致读，成员在响应前已经拥有此前的所有写入：{voters} 个投票成员中有 {acks} 个先确认了 {leader} 仍是 Leader。";
     ReadUnconfirmed(leader: String)
         "The leader {leader} allowed the read without asking another member.",
         "Leader {leader} 没有询问其他成员就允许了这次读。";
