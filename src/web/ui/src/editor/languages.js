@@ -1,6 +1,6 @@
 // Syntax colors for Go and for lessons, and the completion of Go, which the app's compiler supplies.
 
-import { acceptCompletion, autocompletion, completionStatus } from "@codemirror/autocomplete";
+import { acceptCompletion, autocompletion, completionStatus, snippet } from "@codemirror/autocomplete";
 import { goLanguage as goSyntax } from "@codemirror/lang-go";
 import { HighlightStyle, StreamLanguage, syntaxHighlighting, syntaxTree } from "@codemirror/language";
 import { EditorView, keymap } from "@codemirror/view";
@@ -40,9 +40,14 @@ const completeMember = (report) => (context) => {
   const members = report("complete", doc.toString(), offset);
   if (!Array.isArray(members)) return null;
   // Names alternate with their types.
-  const options = members.flatMap((label, index) =>
-    index % 2 ? [] : { label, detail: members[index + 1], boost: Number(COMMON_MEMBERS.includes(label)) },
-  );
+  const hasArguments = /^[\p{L}\d_]*\(/u.test(doc.sliceString(context.pos, doc.lineAt(context.pos).to));
+  const options = members.flatMap((label, index) => {
+    if (index % 2) return [];
+    const detail = String(members[index + 1]);
+    const call = detail.startsWith("()") ? `${label}()` : snippet(`${label}(\${})`);
+    const apply = detail.startsWith("(") && !hasArguments ? call : label;
+    return { label, detail, apply, boost: Number(COMMON_MEMBERS.includes(label)) };
+  });
   return { from: selector.from + 1, options, validFor: /^[\p{L}\d_]*$/u };
 };
 

@@ -22,6 +22,7 @@ export const theme = EditorView.theme({
     scrollbarWidth: "thin",
   },
   ".cm-content": { caretColor: "var(--color-text)" },
+  ".cm-content.cm-lineWrapping": { minWidth: "0" },
   ".cm-cursor": { borderLeftColor: "var(--color-text)" },
   "&.cm-editor .cm-scroller .cm-layer .cm-selectionBackground.cm-selectionBackground": {
     background: "var(--color-accent-soft)",
@@ -87,6 +88,7 @@ export const theme = EditorView.theme({
   ".cm-vim-panel, .cm-vim-panel input": { color: "inherit", font: "inherit" },
   ".cm-tooltip": { ...surface, overflow: "hidden", boxShadow: "var(--shadow-overlay)" },
   ".cm-tooltip.cm-tooltip-autocomplete > ul": { maxWidth: "min(40rem, 92vw)", font: "inherit" },
+  "@media (pointer: coarse)": { ".cm-tooltip.cm-tooltip-autocomplete > ul > li": { paddingBlock: "0.4em" } },
   ".cm-tooltip-autocomplete ul li[aria-selected]": { background: "var(--color-accent-soft)", color: "inherit" },
   ".cm-completionMatchedText": { fontWeight: "var(--weight-strong)", textDecoration: "none" },
   ".cm-completionDetail": { marginLeft: "0", color: "var(--color-text-soft)", fontStyle: "normal", whiteSpace: "pre" },

@@ -5,7 +5,7 @@ import { Decoration, EditorView } from "@codemirror/view";
 /** @param {EditorView} view */
 function indentVisibleLines({ state, viewport }) {
   const ranges = [];
-  for (let offset = viewport.from; offset <= viewport.to; ) {
+  for (let offset = viewport.from; offset <= viewport.to;) {
     const { from, to, text } = state.doc.lineAt(offset);
     // A whole number of tabs, so that the tab stops stay where they are.
     const columns = (Math.min(text.search(/[^\t]|$/), 6) + 1) * state.tabSize;
