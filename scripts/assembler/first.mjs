@@ -9,13 +9,7 @@ import { diffArrays } from "diff";
 import { parseHTML } from "linkedom"; // The document: a browser would be a heavy thing to build with.
 
 const LANGUAGES = ["en", "zh"];
-/** Drawings whose size is the panel's; the rule for their sheets stands beside them. */
-const SHEETS = "[data-sheets]";
-/** Only a telephone's panels are narrower, and those are low. */
-const NARROW = 385;
-const LOW = 240;
-
-/** Windows that the Learn view is drawn for, with the sizes of its store and cluster pictures there.
+/** Windows that the tour is drawn for, with the sizes of its store and cluster pictures there.
     The first whose query matches is used. Its drawings are scaled to fit until the app has loaded. */
 const LEARN_WINDOWS = [
   ["(max-width: 620px) and (max-height: 749px)", [364, 170], [364, 188]],
@@ -83,42 +77,6 @@ async function drawn() {
   } while (dueTimers.length);
 }
 
-const NUMBER = /-?\d+(?:\.\d+)?/g;
-
-/** Drawings that differ in numbers alone, as one text with gaps, and what goes into them. */
-function filled(same) {
-  const numbers = same.map(({ text }) => text.match(NUMBER));
-  const differ = numbers[0].map((number, nth) => numbers.some((it) => it[nth] !== number));
-  let nth = 0;
-  const text = same[0].text.replace(NUMBER, (it) => (differ[nth++] ? "\0" : it));
-  // Places, in pixels: nobody sees parts of them.
-  const whole = (it) => Math.round(Number(it));
-  const fills = same.map(({ sheet }, of) => [sheet, numbers[of].filter((_, it) => differ[it]).map(whole).join(" ")]);
-  return { text, sheets: Object.fromEntries(fills) };
-}
-
-/** A drawing on each sheet that a window at its first size can show. */
-async function sheets(element, nth, resize) {
-  const [own, widths, heights] = JSON.parse(element.dataset.sheets);
-  const kinds = new Map();
-  for (const height of heights) {
-    for (const width of widths) {
-      if ((width > own[0] && height > own[1]) || (width < NARROW && height > LOW)) continue;
-      resize({ target: element, contentRect: { width, height } });
-      // Its parts may be drawn one after the other.
-      let text, before;
-      do {
-        before = text;
-        await drawn();
-        text = element.innerHTML;
-      } while (text !== before);
-      const kind = text.replace(NUMBER, "\0");
-      kinds.set(kind, [...(kinds.get(kind) ?? []), { sheet: `${width} ${height}`, text }]);
-    }
-  }
-  return [...kinds.values()].map((same) => ({ panel: nth, ...filled(same) }));
-}
-
 /** What turns the tags of one text into those of another, the last change first. */
 export function changes(from, to) {
   const [before, after] = [from, to].map((it) => it.split(/(?=<)/));
@@ -158,63 +116,25 @@ async function learnPictureIn(language, dist, glue) {
   return { tags, shapes };
 }
 
-async function pictureIn(language, dist, glue) {
-  const queries = new Set();
-  let holds = "";
-  const asked = (query) => {
-    if (/^\(min-.*em\)$/.test(query)) queries.add(query);
-    return query === holds;
-  };
-  const { document, listeners, observers } = browser(language, asked);
-  const tell = async (name) => {
-    for (const hears of listeners[name]) hears(new Event(name));
-    await drawn();
-  };
+/** The playground with every message. Its drawings are scaled to fit until the app has loaded. */
+async function workbenchPictureIn(language, dist, glue) {
+  const { document } = browser(language, () => false);
   await startApp(dist, glue, language);
-  const drawings = [];
-  for (const [nth, element] of [...document.querySelectorAll(SHEETS)].entries()) {
-    const observer = observers.find((it) => it.seen.includes(element));
-    drawings.push(await sheets(element, nth, (entry) => observer.hears([entry])));
-  }
-  const page = () => {
-    const copy = document.body.cloneNode(true);
-    for (const it of copy.querySelectorAll(SHEETS)) it.replaceChildren();
-    return copy.innerHTML;
-  };
-  const first = page();
-  const shapes = [];
-  for (const query of queries) {
-    holds = query;
-    await tell("resize");
-    shapes.push([query, changes(first, page())]);
-  }
-  // A panel that an address asks for stands alone, in every shape.
-  const views = {};
-  for (const { dataset } of document.querySelectorAll("[data-place]")) {
-    globalThis.location.href = `http://localhost/?view=${dataset.place}`;
-    await tell("popstate");
-    const { shown, large } = document.querySelector(".app").dataset;
-    views[dataset.place] = { shown, large };
-  }
-  return { page: { tags: first, shapes, views }, drawings };
+  return { tags: document.body.innerHTML.replaceAll(" style=", " data-style="), shapes: [["all", []]] };
 }
 
 /** The pictures in every language, as src/web/ui/src/first.js takes them. */
 export async function pictures(dist, glue) {
-  const pages = {};
+  const workbench = {};
   const learn = {};
-  const drawings = [];
   // Yew would otherwise interrupt a render after 16 ms.
   const { now } = Date;
   Date.now = () => 0;
   for (const language of LANGUAGES) {
     learn[language] = await learnPictureIn(language, dist, glue);
-    const picture = await pictureIn(language, dist, glue);
-    pages[language] = picture.page;
-    // What is alike stands together, which makes it small on its way.
-    picture.drawings.flat().forEach((it, nth) => (drawings[nth] ??= {})[language] = it);
+    workbench[language] = await workbenchPictureIn(language, dist, glue);
   }
   Date.now = now;
   globalThis.setTimeout = later;
-  return { pages, drawings, learn };
+  return { workbench, learn };
 }

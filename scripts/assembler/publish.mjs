@@ -77,11 +77,7 @@ const boot = named(/<script[^>]*boot[^>]*>/);
 // The loader's tests patch the glue of a build that is not split, so they need its names.
 if (kind.isSplit) writeFileSync(join(dist, glue), transformSync(read(glue), { minify: true }).code);
 function withPictures() {
-  const { drawings, ...screens } = JSON.parse(readFileSync(prerenderedFile, "utf8"));
-  // Only the Workbench needs these, so they are a separate download.
-  const drawingsFile = glue.replace(/\.js$/, "_drawings.txt");
-  writeFileSync(join(dist, drawingsFile), JSON.stringify(drawings));
-  const drawn = quoted({ ...screens, drawingsFile });
+  const drawn = quoted(JSON.parse(readFileSync(prerenderedFile, "utf8")));
   return before.replace(/(?=<\/body>)/, () => `<script type="application/json" id="pictures">${drawn}</script>`);
 }
 

@@ -16,7 +16,7 @@ export default {
   // The static pages do not change after they load.
   overrides: [{ files: ["**/style/{manual,site}.css"], rules: { [NO_CONTAINER_HAS]: null } }],
   rules: {
-    [NO_CONTAINER_HAS]: [":root", "html", "body", ".learn", ".app", "main"],
+    [NO_CONTAINER_HAS]: [":root", "html", "body", ".learn", "main"],
     "color-no-hex": true,
     "color-named": "never",
     "function-disallowed-list": ["/^(rgba?|hsla?|hwb|(ok)?(lab|lch)|color)$/i"],

@@ -105,8 +105,10 @@ export const SCENARIOS = {
         "click .header a:nth-child(2)",
         "click .header a:nth-child(3)",
         "click .header a:nth-child(4)",
-        "click [popovertarget=menu]",
-        "click [data-act=other-view]",
+        "click .header a:nth-child(2)",
+        "click [data-act=messages]",
+        "click [popovertarget=details-menu]",
+        "click [data-act=tab-leases]",
       ],
     },
     {
@@ -251,7 +253,7 @@ export const SCENARIOS = {
     },
     { link: [...each("$", ORDINARY), ...WATCH], steps: ["wait 4000", "state", "look"] },
     { link: ["click .header a:nth-child(2)", ...each("$", [...SIMPLE, ...FAULTS])], steps: ["wait 2000", "look"] },
-    // On a slow device, the Workbench shows a new cluster until the link has been decoded.
+    // On a slow device, the app shows a new cluster until the link has been decoded.
     ...[2, 3, 8].map((latency) => ({
       link: each("exec", SHORT_SESSION),
       latency,

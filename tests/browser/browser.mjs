@@ -42,7 +42,7 @@ export function launchWithFont(size) {
 
 /** A page whose console and network are watched; `troubles` lists what must not have happened.
  *  `mode` is the view that the user chose earlier: "workbench", "learn", or null for a new user. */
-export async function watchedPage(browser, base, { mode, panels = "log timeline ", ...options } = {}) {
+export async function watchedPage(browser, base, { mode, ...options } = {}) {
   if (mode === undefined) throw new Error('name the view: mode is "workbench", "learn", or null for a new user');
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
@@ -51,15 +51,13 @@ export async function watchedPage(browser, base, { mode, panels = "log timeline 
     ...options,
   });
   const page = await context.newPage();
-  await page.addInitScript(([chosen, panels]) => {
+  await page.addInitScript((chosen) => {
     try {
       if (chosen && !localStorage.getItem("etcdscope.mode")) localStorage.setItem("etcdscope.mode", chosen);
-      // Most tests of the Workbench need the panels that a new user has not opened yet.
-      if (chosen === "workbench" && localStorage.getItem("etcdscope.panels") === null) localStorage.setItem("etcdscope.panels", panels);
     } catch {
       // Some frames may store nothing.
     }
-  }, [mode, panels]);
+  }, mode);
   const troubles = watchErrors(page, base);
   const requests = [];
   page.on("request", (request) => requests.push(request.url()));

@@ -109,7 +109,8 @@ test("console: a screen reader hears a command's output, but only the start of a
     await user.advance(1000);
     await user.keepDrawing(30);
   }
-  await user.printed(/^tick20$/);
+  // The clock also runs by itself, and the transcript folds all but the latest lines.
+  await user.printed(/^tick([2-9]\d|\d{3})$/);
   const heard = (await ear.words(1)).join();
   expect(heard.match(/tick\d+/g)?.length ?? 0, heard).toBeLessThanOrEqual(4);
   await user.leave();
@@ -197,6 +198,7 @@ for (const lang of ["en", "zh"]) {
     await user.page.locator("button.entry__margin").last().click();
     await check();
 
+    await user.byTestId("scrubber").press("ArrowLeft");
     await user.byTestId("scrubber").press("ArrowLeft");
     await submit(user, "etcdctl put b 1");
     await expect(user.page.locator(".console__question")).toBeVisible();

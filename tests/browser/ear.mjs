@@ -160,6 +160,7 @@ export class Ear {
     if (verb === "enter") return this.press("Enter");
     if (verb === "exec") return this.visitor.exec(rest);
     if (verb === "advance") return this.visitor.advance(Number(rest));
+    if (verb === "click") return this.page.locator(rest).first().dispatchEvent("click");
     if (verb === "go") return this.page.locator(rest).focus();
     if (verb === "listen") return this.page.waitForTimeout(Number(rest));
     throw new Error(`a script has keys, type, enter, exec, advance, go and listen, not "${line}"`);

@@ -132,3 +132,29 @@ test("editor: it works in the single-file app, from a disk", async ({ page }) =>
   await page.keyboard.press("Control+Enter");
   await expect(page.locator(".row", { hasText: "42 offline" })).toBeVisible();
 });
+
+test("editor: its edge can be dragged, and an explanation leaves the code in view", async ({ browser, appUrl }) => {
+  const user = await open(browser, appUrl, SCENE);
+  const { page } = user;
+  const width = async () => (await user.byTestId("program").boundingBox()).width;
+  const [before, edge] = [await width(), await page.locator("[data-seam=editor]").boundingBox()];
+  await page.mouse.move(edge.x + 2, edge.y + 200);
+  await page.mouse.down();
+  await page.mouse.move(edge.x + 122, edge.y + 200, { steps: 4 });
+  await page.mouse.up();
+  await expect.poll(width).toBeGreaterThan(before + 100);
+  await user.button("Run").click();
+  await lineWith(page, "cli.Get(").getByText("Why?").click();
+  await expect(page.locator(".why")).toBeVisible();
+  await expect(lineWith(page, "cli.Get(")).toBeVisible();
+  await user.leave();
+});
+
+test("editor: the first tap puts the caret where the finger is", async ({ browser, appUrl }) => {
+  const user = await open(browser, appUrl, SCENE, PHONE);
+  const number = await lineWith(user.page, "[]int64{").getByText("21", { exact: true }).boundingBox();
+  await user.page.touchscreen.tap(number.x + number.width - 1, number.y + number.height / 2);
+  await user.page.keyboard.type("9");
+  await expect(lineWith(user.page, "[]int64{")).toContainText("{20, 219}");
+  await user.leave();
+});

@@ -31,7 +31,7 @@ test("input method: the catalog's search stays open", async ({ browser, appUrl }
 
 test("input method: the Go editor neither runs nor edits the program", async ({ browser, appUrl }) => {
   const user = await Learner.open(browser, appUrl, { query: "&mode=workbench" });
-  await user.page.getByRole("tab", { name: "Program", exact: true }).click();
+  await user.openGoEditor();
   const code = codeEditor(user.page, "Source code");
   const program = 'package main\nimport ("fmt"; "os")\nfunc main() { fmt.Println("got", os.Args[1]) }';
   await code.fill(program);
@@ -70,8 +70,7 @@ test("input method: a branch is not renamed yet", async ({ browser, appUrl }) =>
   const user = await Learner.open(browser, appUrl, { query: "&mode=workbench" });
   await user.exec("etcdctl put a 1");
   await user.page.evaluate(() => [window.etcdscope.seek("back"), window.etcdscope.fork()]);
-  await user.button("Time").click();
-  await user.button("Branches").click();
+  await user.showTab("time");
   await user.button("Rename main").click();
   await textbox(user, "Branch name").fill("ni");
   await pressInInputMethod(textbox(user, "Branch name"));

@@ -93,18 +93,18 @@ test("jobs: a keep-alive has one name, and its lease shows when its only member 
   await user.enter("lease grant 300", "granted");
   await user.enter("put api-1 up --lease=$LEASE", "OK");
   await user.enter("lease keep-alive $LEASE", "keepalived");
-  await expect(user.byTestId("shell-shell 1")).toHaveText("Renewing lease A");
-  await expect(user.page.locator(".learn-client text")).toHaveText(["you", "Renewing", "lease A"]);
+  await expect(user.byTestId("shell-shell 1")).toHaveText("Renewing api-1");
+  await expect(user.page.locator(".learn-client text")).toHaveText(["you", "Renewing", "api-1"]);
   await expect(user.page.locator("[data-renewal=active] .store-left")).toContainText("A ·");
   await expect(user.page.locator(".learn-client.down")).toHaveCount(0);
 
   await user.button("Kill the leader").click();
   await user.health("leader", /infra[23]/);
-  await expect(user.page.locator(".learn-client.down text")).toHaveText(["Stalled:", "lease A"]);
+  await expect(user.page.locator(".learn-client.down text")).toHaveText(["Stalled:", "api-1"]);
   await expect(user.page.getByRole("log").locator(".waiting")).toContainText("infra1");
   await user.page.locator("[data-renewal=stalled] .store-bar").click();
   await expect(user.byTestId("selection")).toContainText("gets no answers from infra1, its only endpoint");
-  await expect(user.page.locator(".job[data-stalled] .job__name")).toHaveText("Stalled: lease A");
+  await expect(user.page.locator(".job[data-stalled] .job__name")).toHaveText("Stalled: api-1");
   await user.button("Renew with all endpoints").dblclick();
   await expect(user.page.getByRole("log").last()).toContainText(/keep-alive \w+ --endpoints=.*:2379,.*:22379,.*:32379/);
   await expect(user.page.locator("[data-renewal=active]")).toHaveCount(1, { timeout: 30_000 });
@@ -139,6 +139,7 @@ test("store: a small service fits, and beyond that its hidden rows are counted",
   await user.exec("for key in /config/a /config/b /jobs/a /jobs/b; do etcdctl put $key x; done");
   await expect(user.page.locator(".store-key")).toHaveCount(7);
   await expect(above.or(below)).toHaveCount(0);
+  await user.chooseDetails("heap");
   await expect(user.byTestId("lease-heap").locator("[data-renewal=active]")).toHaveCount(2);
 
   await user.exec("for key in {a..z}; do etcdctl put $key x; done");

@@ -71,14 +71,14 @@ const ENTRIES = {
   "lesson without a starter": { query: "?lesson=backup", stages: [see(".player h1"), press(".player")] },
   "share link": {
     link: [PUT, "etcdctl lease grant 600", "etcdctl put b 1 --lease=$LEASE"],
-    stages: [see(".app"), see("[data-testid=rev-3-0]"), type(GET, true)],
+    stages: [see(".learn"), see("[data-testid=rev-3-0]"), type(GET, true)],
   },
   "share link with jq": {
     link: [PUT, `${GET} -w json | jq .count`, PUT],
-    stages: [see(".app"), see("[data-testid=rev-3-0]")],
+    stages: [see(".learn"), see("[data-testid=rev-3-0]")],
   },
   embed: { query: "post.html", stages: [see("button"), runBlock(0), runBlock(1)] },
-  Workbench: { query: "?mode=workbench", stages: [see(".app"), type(PUT), type("etcdctl lease grant 60")] },
+  Workbench: { query: "?mode=workbench", stages: [see(".learn"), type(PUT), type("etcdctl lease grant 60")] },
   "first puzzle": {
     query: "?puzzle=one-more-revision",
     needs: "lessons/puzzles.txt",

@@ -30,7 +30,7 @@ async function save(page, name, lang = "en") {
 }
 
 async function saveWorkbench(lang) {
-  const workbench = await Visitor.open(browser, server.url, { mode: "workbench", panels: "", lang, ...options });
+  const workbench = await Visitor.open(browser, server.url, { mode: "workbench", details: false, lang, ...options });
   await workbench.types("etcdctl put hello world", "OK");
   await workbench.type("sim kill infra1");
   await workbench.pause();
@@ -38,7 +38,7 @@ async function saveWorkbench(lang) {
   await workbench.type("etcdctl put hello again --endpoints=127.0.0.1:22379");
   await workbench.advance(1_000);
   await workbench.page.getByText("again", { exact: true }).first().waitFor({ state: "attached" });
-  await save(workbench.page, "workbench", lang);
+  await save(workbench.page, "messages", lang);
   await workbench.leave();
 }
 

@@ -49,7 +49,7 @@ for (const tab of await page.locator(".inspector [role=tab]").all()) {
   tell(`open ${name}`, await measure(browser, page, each(page, (step) => (step ? null : tab.click()))));
   tell(`scroll ${name}`, await measure(browser, page, each(page, scroll(page))));
 }
-await page.locator("#tab-revisions").click();
+await page.locator("[data-act=tab-revisions]").dispatchEvent("click");
 const { end } = await page.evaluate(() => window.etcdscope.position());
 const seek = (step) =>
   page.evaluate((at) => window.etcdscope.seek(at), Math.round((end * ((step * 7) % STEPS)) / STEPS));

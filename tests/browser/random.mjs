@@ -93,12 +93,13 @@ async function step(page, random) {
   return `types ${JSON.stringify(text)}`;
 }
 
-const hasStarted = () => Boolean(window.etcdscope?.fetch) && document.querySelector(".app, .learn") !== null;
+const hasStarted = () => Boolean(window.etcdscope?.fetch) && document.querySelector(".learn") !== null;
 
-/** Returns to the Workbench, because only it has the Pause button that this test needs. */
+/** Returns to the playground, because only it has the Pause button that this test needs. */
 const stands = () => {
-  document.querySelector("[data-presenting=true] [data-act=present], [data-presenting=false] .learn [data-act=other-view]")?.click();
-  return Boolean(window.etcdscope?.fetch) && document.querySelector('.app [data-testid="health-leader"]') !== null;
+  document.querySelector("[data-presenting=true] [data-act=present]")?.click();
+  document.querySelector(".learn:not([data-tab=playground]) .header nav a:nth-child(2)")?.click();
+  return Boolean(window.etcdscope?.fetch) && document.querySelector('.time-bar [data-testid="health-leader"]') !== null;
 };
 
 /** The program stands; a press may have begun the page anew meanwhile, and each look at a page that
@@ -116,7 +117,7 @@ async function arrived(page) {
 
 /** Time stands still, and what the visit has become: its inputs, its hash, its link. */
 const left = async () => {
-  document.querySelector('[aria-label="Pause"], [aria-label="暂停"]')?.click();
+  document.querySelector('.time-bar__play :is([aria-label^="Pause"], [aria-label^="暂停"])')?.click();
   // What waited for a command moves the playhead now that time stands still.
   const frame = () => new Promise((done) => requestAnimationFrame(done));
   let hash;

@@ -14,7 +14,8 @@ async function copyDetails(user) {
 
 test("report: the details include the session only if the user agrees", async ({ browser, appUrl }) => {
   const user = await Learner.open(browser, appUrl, OPTIONS);
-  const [consent, field] = [/^Include a link/, "Details"].map((name) => user.page.getByLabel(name, { exact: true }));
+  const consent = user.page.getByLabel(/^Include a link/);
+  const field = user.page.getByRole("textbox", { name: "Details", exact: true });
   await user.enter("put city paris; echo first", /^first$/);
   await user.chooseFromMenu("Report a problem…");
   expect(await copyDetails(user)).toMatch(/^Version: etcdscope \d\S+\nCommit: \w+\nBrowser: Mozilla.*$/);

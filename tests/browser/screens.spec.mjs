@@ -106,17 +106,6 @@ test("storage: progress that cannot be saved is reported, and lasts until the re
   await user.leave();
 });
 
-test("screens: a step that is typed while the catalog covers the lesson is saved", async ({ browser, appUrl }) => {
-  const user = await Learner.open(browser, appUrl, { query: "&mode=workbench&lesson=core-keys" });
-  await user.page.locator(".command-card code").first().waitFor();
-  const commands = await user.page.locator(".command-card code").allInnerTexts();
-  await user.byTestId("story").getByRole("button", { name: "Lessons", exact: true }).click();
-  await expect(user.byTestId("lesson-core-keys").locator(".goal__mark")).toHaveClass("goal__mark");
-  for (const command of commands) await user.type(command);
-  await expect(user.byTestId("lesson-core-keys").locator(".goal__mark--begun")).toBeVisible();
-  await user.leave();
-});
-
 test("screens: a search is still there after a look at an error that it found", async ({ browser, appUrl }) => {
   const user = await Learner.open(browser, appUrl, { query: "&mode=lessons" });
   await user.byTestId("seek").fill("etcdserver: no leader");

@@ -1,7 +1,6 @@
 // On a slow device, Yew yields to the browser between rendering and running effects. Input must still arrive
 // in the right place. These tests make Yew yield at every opportunity.
 
-import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 import { Visitor } from "./visitor.mjs";
 
@@ -41,20 +40,6 @@ test("slow rendering: a paste that directly follows another gets the focus", asy
   await user.leave();
 });
 
-test("slow rendering: switching views updates the URL and resumes the tour", async ({ browser, appUrl }) => {
-  const learner = await Learner.open(browser, appUrl, { prepare });
-  await learner.skipStage();
-  await learner.button("Menu").click();
-  await learner.page.getByRole("menuitem", { name: "Open in the Workbench" }).click();
-  await expect(learner.page).toHaveURL(/mode=workbench/);
-  await learner.page.reload();
-  await learner.health("revision", /r2/);
-  await learner.button("Simple view").click();
-  await learner.atStage(1);
-  await expect(learner.page).not.toHaveURL(/mode=workbench/);
-  await learner.leave();
-});
-
 test("slow rendering: Enter on a glossary term focuses its lesson link", async ({ browser, appUrl }) => {
   const user = await Visitor.open(browser, appUrl, { mode: "workbench", prepare });
   await expect(user.page.locator("html")).toHaveAttribute("data-terms", "explained");
@@ -62,7 +47,7 @@ test("slow rendering: Enter on a glossary term focuses its lesson link", async (
   await user.health("revision", /2$/);
   await expect(user.prompt()).toBeFocused();
   const link = user.page.locator("#explanation").getByRole("link");
-  await user.page.locator('[data-explains="quorum"]:visible').first().focus();
+  await user.page.locator('[data-explains="log"]:visible').first().focus();
   await expect(link).toBeVisible();
   // Enter arrives after the popover is removed, and before the effects of that render run.
   await user.page.locator("#explanation").evaluate((popover) => {

@@ -41,14 +41,14 @@ export async function heldDist({ servesFonts = true } = {}) {
 /** Where everything stands that one can see, by its names, and as the how manieth of that name. */
 function places() {
   const found = {};
-  for (const element of document.querySelectorAll(".app *, .learn *")) {
+  for (const element of document.querySelectorAll(".learn *")) {
     const { x, y, width, height } = element.getBoundingClientRect();
     const leaf = !element.children.length || element.matches("svg g, svg text");
     const seen = leaf && width * height > 0 && element.checkVisibility({ visibilityProperty: true, opacityProperty: true });
-    // What shows time moves with it, messages fly, and two panels are empty at first.
-    if (!seen || element.closest(".time-label, .messages, .ring, .state, [role=status], .inspector, .timeline")) continue;
-    // The Learn view's drawings are scaled from the nearest prerendered size.
-    if (element.closest(".store svg, .learn-cluster svg")) continue;
+    // What shows time moves with it.
+    if (!seen || element.closest(".time-label, .time-bar__marks, .unseen, [role=status]")) continue;
+    // The drawings are scaled from the nearest prerendered size.
+    if (element.closest(".store svg, .learn-cluster svg, .scene, .log")) continue;
     const region = element.closest("[aria-label]")?.getAttribute("aria-label");
     const name = [region, element.localName, element.getAttribute("class"), element.textContent].join(" ");
     const nth = Object.keys(found).filter((it) => it.startsWith(`${name} #`)).length;
@@ -64,11 +64,11 @@ async function jumps(open, [width, height], query) {
   const page = await open({ width, height, keeps: false });
   try {
     await page.go(host.url + query);
-    await page.until(() => document.querySelector(":is(.app, .learn) svg text") !== null);
+    await page.until(() => document.querySelector(".learn svg text") !== null);
     const before = await page.run(places);
     host.go();
     await page.until(() => document.documentElement.dataset.rest === "here");
-    // The Workbench measures its panels after its first frame.
+    // The app measures its panels after its first frame.
     await page.run(async () => {
       for (let frame = 0; frame < 5; frame += 1) await new Promise(requestAnimationFrame);
     });

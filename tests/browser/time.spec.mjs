@@ -73,8 +73,9 @@ test("time: only the playground's clock waits while a command is typed", async (
   await expect(user.byTestId("health-revision")).toHaveText("r3");
   await expect(label).toHaveText(/^Running/);
 
-  await user.chooseFromMenu("Workbench");
-  await user.page.locator(".app #command").pressSequentially("put a");
+  await user.page.goto(`${appUrl}?mode=workbench&lang=en`);
+  await user.button("Pause").waitFor();
+  await user.page.locator(".learn #command").pressSequentially("put a");
   expect(await elapsedTime(user)).toBeGreaterThan(0);
   await user.leave();
 });
@@ -135,9 +136,7 @@ test("time bar: the speed menu sets the speed, which does not follow the user in
   await user.page.locator("[data-act=speed]").click();
   await user.page.getByRole("menuitemcheckbox", { name: "1/100×" }).click();
   await expect(user.page.getByRole("menu", { name: "Speed" })).toBeHidden();
-  await user.chooseFromMenu("Workbench");
   await expect(user.byTestId("speed")).toHaveText("1/100×");
-  await user.button("Simple view").click();
   await user.tab("Lessons").click();
   await user.byTestId("catalog").waitFor();
   await user.tab("Playground").click();
@@ -145,7 +144,7 @@ test("time bar: the speed menu sets the speed, which does not follow the user in
   await user.leave();
 });
 
-test("time bar: the Workbench undoes a command, and its tabs lead to the other screens", async ({
+test("time bar: mode=workbench undoes a command, and its tabs lead to the other screens", async ({
   browser,
   appUrl,
 }) => {
@@ -156,7 +155,7 @@ test("time bar: the Workbench undoes a command, and its tabs lead to the other s
   await user.exec("etcdctl put a 2");
   await user.button("Undo").click();
   await expect(user.byTestId("health-revision")).toHaveText("r2");
-  await expect(user.byTestId("status")).toContainText("etcdctl put a 2");
+  await expect(user.byTestId("playground-note")).toContainText("etcdctl put a 2");
   await user.tab("Puzzles").click();
   await expect(user.page.locator(".puzzle-map")).toBeVisible();
   await user.leave();

@@ -14,7 +14,11 @@ const VIEWS = [
   ["terminal", [CONSOLE], [CLUSTER]],
   ["time", ["[data-testid=timeline]"], [CONSOLE, CLUSTER]],
   ["revisions", [tab("revisions"), "[data-testid=rev-2-0]"], [CONSOLE, CLUSTER]],
-  ...["leases", "watchers", "storage", "decisions", "request", "checks"].map((id) => [id, [tab(id)], [CONSOLE, CLUSTER]]),
+  ...["leases", "watchers", "storage", "decisions", "request", "checks"].map((id) => [
+    id,
+    [tab(id)],
+    [CONSOLE, CLUSTER],
+  ]),
   ["program", ["[data-testid=program]"], [CONSOLE, CLUSTER]],
   ["store", ["[data-testid=rev-2-0]"], [CONSOLE, CLUSTER]],
   ["members", [CLUSTER], [CONSOLE, "[data-testid=store]"]],
@@ -31,7 +35,8 @@ async function embed(page, appUrl, query, [width, height] = [700, 450]) {
   await page.goto(`${appUrl}post.html`);
   const heard = (type) => page.evaluate((type) => window.heard.filter((message) => message.type === type), type);
   await expect.poll(() => heard("ready")).not.toHaveLength(0);
-  const send = (message) => page.evaluate((message) => frames[0].postMessage({ etcdscope: 1, ...message }, "*"), message);
+  const send = (message) =>
+    page.evaluate((message) => frames[0].postMessage({ etcdscope: 1, ...message }, "*"), message);
   return { app: page.frames()[1], send, heard };
 }
 
@@ -54,7 +59,11 @@ test("views: a URL opens each of them", { tag: "@full" }, async ({ page, appUrl 
 });
 
 test("views: redis needs its setting, and a lesson's cluster can stand alone", async ({ page, appUrl }) => {
-  await expectView((await embed(page, appUrl, "world=redis=true&view=redis")).app, ["redis", [tab("sides")], [CONSOLE]]);
+  await expectView((await embed(page, appUrl, "world=redis=true&view=redis")).app, [
+    "redis",
+    [tab("sides")],
+    [CONSOLE],
+  ]);
   const { app } = await embed(page, appUrl, "lesson=partition&goto=2&view=cluster");
   await expectView(app, ["lesson", [CLUSTER], [CONSOLE, "[data-testid=story]"]]);
   await expect.poll(() => app.evaluate(async () => (await window.etcdscope.state()).revision)).toBeGreaterThan(1);

@@ -40,7 +40,7 @@ const PATIENCE = 60_000;
 
 export class Visitor {
   /** Opens the page in a language and waits until the cluster has a leader. */
-  static async open(browser, base, { lang = "en", query = "", link, prepare, leader, ...options } = {}) {
+  static async open(browser, base, { lang = "en", query = "", link, prepare, leader, details, ...options } = {}) {
     const watched = await watchedPage(browser, base, options);
     await prepare?.(watched.page);
     const visitor = new Visitor(watched, lang, base);
@@ -49,6 +49,10 @@ export class Visitor {
     await visitor.settled(leader);
     // Until the complete wasm module has loaded, the app can pause.
     await watched.page.waitForFunction(() => document.documentElement.dataset.rest === "here");
+    // Most tests of the Workbench's mode need the details, for which a large window has room beside the cluster.
+    const { width, height } = watched.page.viewportSize();
+    if (details ?? (options.mode === "workbench" && width >= 720 && height >= 760))
+      await watched.page.evaluate(() => document.querySelector(".learn:not([data-layout~=tab], [data-maximized]) [data-act=tab-revisions]")?.click());
     return visitor;
   }
 
@@ -76,7 +80,7 @@ export class Visitor {
 
   /** Chooses an item of the terminal's menu. */
   async shellMenu(name) {
-    await this.page.locator("[popovertarget=shell-menu]").click();
+    await this.page.locator("[popovertarget=shell-menu][aria-haspopup]").click();
     await this.page.locator("#shell-menu").getByText(name, { exact: true }).click();
   }
 
@@ -91,21 +95,37 @@ export class Visitor {
     await this.button("Save a picture…").click();
   }
 
-  /** Returns the Workbench's button that maximizes a panel, or shows it. Small windows have only the switcher. */
-  panelButton(name) {
-    const inSwitcher = this.page.getByRole("navigation", { name: "Views" }).getByRole("button", { name, exact: true });
-    return this.button(`Maximize ${name}`).or(inSwitcher).first();
+  /** Chooses an item of the Details menu by its `data-act`, such as `tab-leases` or `logs`. */
+  async chooseDetails(act) {
+    await this.page.locator("[popovertarget=details-menu]").click();
+    await this.page.locator(`#details-menu [data-act=${act}]`).click();
   }
 
-  /** Shows one of the Workbench's optional panels: `log`, `story` (the lessons) or `time`. */
-  async showPanel(place) {
-    if (await this.page.locator(`.app[data-shown~=${place}]`).count()) return;
-    await this.page.locator(`button[data-place=${place}]`).click();
-    await this.page.locator(`.app[data-shown~=${place}]`).waitFor();
+  /** Opens a tab of the details, such as `leases` or `time`. */
+  async showTab(id) {
+    await this.chooseDetails(`tab-${id}`);
+    await this.page.locator(`#tab-${id}[aria-selected=true]`).waitFor();
+  }
+
+  async openGoEditor() {
+    await this.page.locator("[popovertarget=shell-menu][aria-haspopup]").click();
+    await this.page.locator("#shell-menu [role=menuitemcheckbox]").first().click();
+    await this.byTestId("program").waitFor();
+  }
+
+  /** Goes to one of the header's tabs by its position, whatever the language. */
+  async goToTab(index) {
+    const link = this.page.locator(".header nav a").nth(index);
+    if (!(await link.getAttribute("aria-current"))) await link.click();
+    await link.and(this.page.locator("[aria-current]")).waitFor();
+  }
+
+  openPlayground() {
+    return this.goToTab(1);
   }
 
   openLessons() {
-    return this.showPanel("story");
+    return this.goToTab(2);
   }
 
   mainButton() {
@@ -272,9 +292,7 @@ export class Visitor {
 
   async newShell() {
     const before = await this.chosenShell();
-    const button = this.page.locator(".console > .panel__head > .icon-button").and(this.button(this.names.newShell));
-    if (await button.count()) await button.click();
-    else await this.shellMenu(this.names.newShell);
+    await this.shellMenu(this.names.newShell);
     await this.until(async () => (await this.chosenShell()) !== before, "no new shell");
     return this.chosenShell();
   }

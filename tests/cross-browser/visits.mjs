@@ -66,7 +66,7 @@ export async function walk(page, most = Infinity) {
 
 async function course(page, base) {
   await enter(page, `${base}?mode=workbench&lang=zh`);
-  await page.click("button[data-place=story]");
+  await page.click(".header nav a:nth-child(3)");
   await page.click("a", "如何写入、读取和删除");
   await walk(page, 3);
 }
@@ -80,6 +80,8 @@ async function lease(page, base) {
   await enter(page, `${base}?mode=workbench&lang=en`);
   await types(page, "LEASE=$(etcdctl lease grant 30 | awk '{print $2}'); echo got $LEASE", "got ");
   await types(page, "etcdctl put --lease=$LEASE session alive", "OK");
+  await page.click("[popovertarget=details-menu]");
+  await page.click("[data-act=tab-time]");
   await page.click("button", "Jump to next lease expiry");
   await page.until(() => !window.etcdscope.state().leases.length);
   await types(page, 'echo "[$(etcdctl get session)]"', "[]");
@@ -118,7 +120,7 @@ async function killAndBack(page, base) {
   await page.click("button", "Pause");
   await page.click("button", "Previous election");
   await page.until(() => window.etcdscope.position().past);
-  await page.click("button", "Return to now");
+  await page.click("button", "Back to now");
   await page.until((next) => window.etcdscope.state().leader === next, next);
 }
 

@@ -72,22 +72,22 @@ test("literal font sizes, radii, colors and new breakpoints are reported, except
 
 test(":has() on a container of the page is reported, except in the static pages' sheets", (context) => {
   const rejected = [
-    ...[":root", "html", "body", ".learn", ".app", "main"].map((container) => `${container}:has(a) {}`),
+    ...[":root", "html", "body", ".learn", "main"].map((container) => `${container}:has(a) {}`),
     "a, .learn > main[data-page]:has(a) b {}",
-    ":has(a).app {}",
-    ".app:not(.wide, :has(a)) {}",
-    ".app:is(.wide, :where(:has(a))) {}",
-    ":is(.panel, .app > main):has(a) {}",
+    ":has(a).learn {}",
+    ".learn:not(.wide, :has(a)) {}",
+    ".learn:is(.wide, :where(:has(a))) {}",
+    ":is(.panel, .learn > main):has(a) {}",
     "a:not(body:has(b) *) {}",
-    ".panel, .app { &:has(a) {} }",
-    ".app { > main { @media print { &.wide { &:not(:has(a)) b {} } } } }",
-    ".wide:has(a) { &.app {} }",
+    ".panel, .learn { &:has(a) {} }",
+    ".learn { > main { @media print { &.wide { &:not(:has(a)) b {} } } } }",
+    ".wide:has(a) { &.learn {} }",
   ];
   const allowed = [
-    ".app .panel:has(a), main > :has(a), .learn-cluster:has(a), .main:has(a) {}",
-    ".panel:has(main), .panel:not(main):has(a), :is(main, .panel:has(a)), :is(.app .panel):has(a) {}",
-    '.app[title=":has(a)"], .app:not(.panel:has(a) *) {}',
-    ".app { & .panel:has(a) {} :has(a) {} > :has(a) {} .panel { &:has(a) {} } }",
+    ".learn .panel:has(a), main > :has(a), .learn-cluster:has(a), .main:has(a) {}",
+    ".panel:has(main), .panel:not(main):has(a), :is(main, .panel:has(a)), :is(.learn .panel):has(a) {}",
+    '.learn[title=":has(a)"], .learn:not(.panel:has(a) *) {}',
+    ".learn { & .panel:has(a) {} :has(a) {} > :has(a) {} .panel { &:has(a) {} } }",
   ];
   const sheet = [...rejected, ...allowed].join("\n");
   const { stderr } = lint(context, { "style/new.css": sheet, "style/manual.css": sheet, "style/site.css": sheet });

@@ -22,11 +22,11 @@ const STATES = [
   ["past", async (visitor) => {
     await visitor.page.evaluate(() => window.etcdscope.seek("back"));
     await visitor.page.evaluate(() => window.etcdscope.seek(window.etcdscope.position().end - 900_000));
-    await visitor.page.locator(".banner[data-past=true]").waitFor();
+    await visitor.page.locator(".time-bar[data-past=true]").waitFor();
   }],
   ["menu", async (visitor) => {
     await visitor.page.evaluate(() => window.etcdscope.seek());
-    await visitor.page.locator(".banner[data-past=false]").waitFor();
+    await visitor.page.locator(".time-bar[data-past=false]").waitFor();
     await visitor.pause();
     await visitor.byTestId("node-infra2").click();
     await visitor.page.getByRole("menu").waitFor();
@@ -81,7 +81,7 @@ async function judge(browser, base, theme, lang) {
 async function fromTheTop(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
-  for (const part of ["etcdscope", "Cluster", "Replicated log", "Console", "Inspector", "Timeline"]) {
+  for (const part of ["Playground", "Cluster", "Replicated log", "Console", "Details"]) {
     await page.getByRole("heading", { name: part, exact: true }).waitFor({ state: "attached" });
   }
   // The first Tab leads to the first stop of the page.

@@ -83,6 +83,8 @@ async function offline(browser) {
   await stands(page);
   assert.equal((await put(page)).stdout, "OK\n");
   await page.getByTestId("step-1").waitFor();
+  await page.goto(`${server.url}?scene=go-tutorial`);
+  await page.locator(".cm-line").first().waitFor();
   await context.close();
 }
 
@@ -168,7 +170,8 @@ async function address(browser, base) {
   await page.goto(`${base}around`);
   await frame.getByTestId("health-revision").filter({ hasText: "r3" }).waitFor();
   await frame.getByTestId("node-infra1").click({ force: true });
-  await frame.getByRole("tab", { name: "Leases" }).click();
+  await frame.getByRole("button", { name: "Details" }).click();
+  await frame.getByRole("menuitem", { name: "Leases" }).click();
   await frame.getByRole("tab", { name: "Leases", selected: true }).waitFor();
   assert.equal(await frame.getByRole("menuitem", { name: /^Kill/ }).count(), 0);
   assert.deepEqual(troubles, []);

@@ -79,6 +79,7 @@ const paste = (lang) => async (browser, base) => {
   assert.equal(got.stdout, "session\non\n", "the lease is the one of this cluster");
   const link = await page.evaluate(() => window.etcdscope.link());
   await visitor.button(words.leave).click();
+  await visitor.openPlayground();
   await visitor.types("etcdctl get mine", "mine", "1");
   await visitor.leave();
 

@@ -1,4 +1,4 @@
-// The dividers between the Workbench's panels.
+// The dividers between the playground's panels.
 
 import assert from "node:assert/strict";
 
@@ -6,12 +6,9 @@ import { Visitor } from "../visitor.mjs";
 
 async function arrowKeys(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench", viewport: { width: 1920, height: 1080 } });
-  await visitor.openLessons();
   for (const [name, key, axis, sign] of [
-    ["story", "ArrowRight", "x", 1],
-    ["side", "ArrowLeft", "x", -1],
-    ["split", "ArrowUp", "y", -1],
-    ["axis", "ArrowUp", "y", -1],
+    ["console", "ArrowRight", "x", 1],
+    ["store", "ArrowUp", "y", -1],
   ]) {
     const divider = visitor.page.locator(`[data-seam=${name}]`);
     const before = await divider.boundingBox();

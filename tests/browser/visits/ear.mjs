@@ -49,7 +49,7 @@ async function parts(browser, base) {
   }
   await visitor.page.evaluate(() => window.etcdscope.seek("back"));
   await visitor.page.evaluate(() => window.etcdscope.seek(window.etcdscope.position().end - 3_000_000));
-  await visitor.page.locator('.banner[data-past="true"]').waitFor();
+  await visitor.page.locator('.time-bar[data-past="true"]').waitFor();
   assert.deepEqual(await misread(visitor.page), [], "in the past");
   await visitor.leave();
 }

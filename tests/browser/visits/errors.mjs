@@ -48,7 +48,7 @@ async function failed(browser, base) {
   await known.waitFor();
   await known.getByRole("button", { name: "Revision or version" }).click();
   await visitor.byTestId("step-1").waitFor();
-  await visitor.button("Leave the lesson").click();
+  await visitor.openPlayground();
   await visitor.type("mvcc: database space exceeded");
   await visitor.until(async () => (await cause.count()) === 2, "what was typed is an error, too");
   await visitor.types("etcdctl put a 1", "OK");
@@ -71,9 +71,9 @@ async function printed(browser, base) {
 
 export const visits = [
   ["errors: a pasted log, half an error, none, in English",
-    errors("en", { quota: /quota/, lessons: "Lessons", clear: "Clear the search", nothing: /Nothing found/ })],
+    errors("en", { quota: /quota/, lessons: "All lessons", clear: "Clear the search", nothing: /Nothing found/ })],
   ["errors: a pasted log, half an error, none, in Chinese",
-    errors("zh", { quota: /配额/, lessons: "课程", clear: "清空搜索", nothing: /没有找到/ }), { full: true }],
+    errors("zh", { quota: /配额/, lessons: "全部课程", clear: "清空搜索", nothing: /没有找到/ }), { full: true }],
   ["errors: what fails in the terminal offers its cause", failed, { full: true }],
   ["errors: by address and as a page", printed, { full: true }],
 ];

@@ -50,10 +50,12 @@ async function lostOnAPhone(browser, base, lang) {
   assert.ok(box.y >= 0 && box.y + box.height <= 844, `without a tap it is in sight: ${box.y}`);
   const mark = student.byTestId("dropped-infra1-10");
   assert.equal(await mark.count(), 1, "the mark stays in the log");
+  await student.chooseDetails("logs");
   await mark.tap();
   const told = student.byTestId("thread-why").filter({ visible: true });
   assert.match(await told.innerText({ timeout: 5_000 }), words.lost, "a tap on it tells why");
 
+  await student.page.locator("[data-act=close-side]").tap();
   await row.getByRole("button", { name: words.see }).tap();
   const entry = student.byTestId("entry-infra1-10");
   await student.until(async () => (await entry.getAttribute("data-state")) === "conflict",

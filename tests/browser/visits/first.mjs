@@ -12,7 +12,7 @@ import { Visitor } from "../visitor.mjs";
 const opens = (browser) => async ({ width, height }) => {
   // Each window has its own host, which serves no fonts.
   allowError(/404.*\.woff2/);
-  const { page, context } = await watchedPage(browser, undefined, { mode: "workbench", panels: "", viewport: { width, height } });
+  const { page, context } = await watchedPage(browser, undefined, { mode: "workbench", details: false, viewport: { width, height } });
   return {
     go: (url) => page.goto(url),
     run: (work) => page.evaluate(work),
@@ -76,29 +76,12 @@ async function typed(browser) {
   await leave();
 }
 
-/** Panels that were folded are folded at the next start, before the program stands. */
-async function folded(browser) {
-  const { visitor, page, go, hold, leave } = await early(browser);
-  const shown = () => page.locator(".app").getAttribute("data-shown");
-  assert.match(await shown(), /inspector/);
-  go();
-  await visitor.settled();
-  await page.getByRole("separator", { name: /inspector/i }).first().press("Enter");
-  await page.waitForFunction(() => !document.querySelector(".app").dataset.shown.includes("inspector"));
-  const left = await shown();
-  hold();
-  await page.reload();
-  assert.equal(await shown(), left);
-  go();
-  await leave();
-}
-
 /** Who comes for something else sees its panels, never the tutorial's cluster. */
 async function own(browser) {
   for (const address of ["?members=5", "?lesson=leases", "?run=etcdctl+get+a", "#v1,abc"]) {
     const { page, go, leave } = await early(browser, address);
-    await page.getByRole("heading", { name: "Cluster" }).waitFor();
-    const text = await page.locator(".app").innerText();
+    await page.locator(".header").waitFor();
+    const text = await page.locator(".learn").innerText();
     assert.doesNotMatch(text, /infra1|pending|r1/, address);
     assert.equal(await page.getByLabel("Endpoint").isVisible(), false, address);
     go();
@@ -127,7 +110,6 @@ export const visits = [
   ["first picture: a press is answered later", pressed],
   ["first picture: a press in the Learn view starts the tour", pressedInLearn],
   ["first picture: what is typed meanwhile arrives", typed, { full: true }],
-  ["first picture: panels stand as they were left", folded, { full: true }],
   ["first picture: never another's cluster", own, { full: true }],
   ["first picture: readable without scripts", read],
 ];

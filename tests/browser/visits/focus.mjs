@@ -71,7 +71,7 @@ async function lesson(browser, base) {
 async function shells(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
-  await visitor.button("New shell").click();
+  await visitor.shellMenu("New shell");
   await page.keyboard.type("watch foo");
   await page.keyboard.press("Enter");
   await visitor.until(async () => (await visitor.shellChips().count()) > 1, "no new shell");
@@ -92,7 +92,7 @@ async function clicks(browser, base) {
   await visitor.types("etcdctl put hello world", "OK");
   const { end } = await page.evaluate(() => window.etcdscope.position());
   await page.evaluate((at) => window.etcdscope.seek(at), end - 300_000);
-  await clicked(visitor, page.getByRole("button", { name: /^Return to now/ }), "the way back to now");
+  await clicked(visitor, page.getByRole("button", { name: /^Back to now/ }), "the way back to now");
   for (const name of ["Pause", "Play", "Step", "Skip 5 s"]) {
     await clicked(visitor, visitor.button(name), name);
   }
@@ -103,6 +103,7 @@ async function clicks(browser, base) {
   await typed(visitor, "a dot");
   await page.locator('[data-testid="entry-infra1-9"]').click();
   await typed(visitor, "an entry");
+  await visitor.showTab("time");
   await visitor.byTestId("playhead").click({ position: { x: 5, y: 5 } });
   await typed(visitor, "the time axis");
   await page.keyboard.press("Escape");
@@ -172,12 +173,12 @@ async function menus(browser, base) {
   await visitor.leave();
 }
 
-/** By keys alone: the banner's buttons vanish under the focus. */
+/** By keys alone: the time bar's buttons vanish under the focus. */
 async function vanishing(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.types("etcdctl put hello world", "OK");
-  for (const name of [/^Return to now/, /^Fork here$/]) {
+  for (const name of [/^Back to now/, /^Continue from here$/]) {
     const { end } = await page.evaluate(() => window.etcdscope.position());
     await page.evaluate((at) => window.etcdscope.seek(at), end - 300_000);
     await page.getByRole("button", { name }).focus();
@@ -192,7 +193,7 @@ async function vanishing(browser, base) {
 async function letters(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
-  await visitor.byTestId("playhead").focus();
+  await visitor.button("Step").focus();
   await page.keyboard.press("x");
   const dialog = page.getByRole("dialog", { name: "Cut links" });
   await dialog.waitFor();
@@ -219,7 +220,7 @@ async function reach(browser, base) {
   await visitor.pause();
   const wanted = await page.evaluate(() => {
     const all = document.querySelectorAll(
-      "button:not([popover] *, .unseen), summary, select, textarea, a[href]:not([popover] *), [role=slider], " +
+      "button:not([popover] *, .unseen, .entry__what-if[data-quiet]), summary, select, textarea, a[href]:not([popover] *), [role=slider], " +
       ".member-hit, .link, .wall, .scene .message",
     );
     const shown = [...all].filter(
@@ -309,7 +310,8 @@ async function touch(browser, base) {
   assert.equal(await writes(), false, "the page opens with the keyboard up");
   await tap(visitor.button("Run etcdctl put hello world"), "Run");
   await visitor.until(async () => (await visitor.lastAnswer()).out.join() === "OK", "no answer");
-  await tap(visitor.button("New shell"), "a new shell");
+  await tap(visitor.button("Console menu"), "the menu");
+  await tap(page.getByRole("menuitem", { name: "New shell" }), "a new shell");
   await tap(visitor.byTestId("shell-shell 1"), "a tab");
   await tap(page.getByRole("log"), "the output");
   // A line that was offered is run without one, too.
@@ -329,18 +331,17 @@ async function unseen(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   const hides = async (name, how) => {
-    await how(visitor.panelButton(name));
+    await how(visitor.button(`Maximize ${name}`));
     await prompt(visitor).waitFor({ state: "hidden" });
     await typed(visitor, `${name} hid the terminal`);
     await prompt(visitor).waitFor({ state: "visible" });
     await keyboardIsPrompts(visitor, name);
   };
-  for (const name of ["Cluster", "Inspector"]) {
+  for (const name of ["Cluster", "Details"]) {
     await hides(name, (it) => it.click());
-    await hides(name, (it) => it.press("Enter"));
   }
   await page.setViewportSize({ width: 820, height: 1180 });
-  await hides("Inspector", (it) => it.click());
+  await hides("Details", (it) => it.click());
   await visitor.leave();
 }
 
@@ -369,7 +370,8 @@ async function frame(browser, base) {
   assert.equal(await own(), "own");
   await page.keyboard.type("mine");
   assert.equal(await page.inputValue("#own"), "mine");
-  await page.frameLocator("iframe").getByRole("button", { name: "New shell" }).click();
+  await page.frameLocator("iframe").getByRole("button", { name: "Console menu" }).click();
+  await page.frameLocator("iframe").getByRole("menuitem", { name: "New shell" }).click();
   await page.keyboard.type("get hello");
   const prompt = page.frameLocator("iframe").getByRole("textbox", { name: "Command" });
   assert.equal(await prompt.inputValue(), "get hello");

@@ -17,13 +17,13 @@ const meets = (one, other) =>
   one.left < other.right && other.left < one.right && one.top < other.bottom && other.top < one.bottom;
 
 async function program(visitor, name) {
-  await visitor.page.getByRole("tab", { name: "程序", exact: true }).click();
+  await visitor.openGoEditor();
   await visitor.page.locator("select.program-name").selectOption(name);
 }
 
 /** Narrows the cluster, as one does who writes. */
 async function widenTerminal(visitor) {
-  const { left, top } = await box(visitor.page.locator("[data-seam=side]"));
+  const { left, top } = await box(visitor.page.locator("[data-seam=console]"));
   await visitor.page.mouse.move(left, top + 100);
   await visitor.page.mouse.down();
   await visitor.page.mouse.move(1055, top + 100, { steps: 5 });
@@ -146,7 +146,7 @@ async function narrowCluster(browser, base) {
   await widenTerminal(visitor);
   const clients = page.locator(".learn-client");
   await visitor.until(async () => (await clients.count()) >= 3, "the shells don't stand at their member");
-  // How near a thread comes to its member's middle; the ring is 33 or more.
+  // How near a thread comes to its member's middle, in the drawing's units; the ring is 33 or more.
   const near = await page.locator(".client-thread").evaluateAll((threads) => {
     const ring = [...document.querySelectorAll(".stage [data-testid^=node-]")].map((it) => it.getBoundingClientRect());
     const [first] = ring;
@@ -155,7 +155,7 @@ async function narrowCluster(browser, base) {
       const matrix = thread.getScreenCTM();
       const points = Array.from({ length: 21 }, (_, nth) =>
         thread.getPointAtLength((thread.getTotalLength() * nth) / 20).matrixTransform(matrix));
-      return Math.min(...points.map(({ x, y }) => Math.hypot(x - middle.x, y - middle.y)));
+      return Math.min(...points.map(({ x, y }) => Math.hypot(x - middle.x, y - middle.y))) / matrix.a;
     });
   });
   assert.ok(near.every((far) => far > 30), `a thread crosses its member: ${near}`);

@@ -34,9 +34,7 @@ async function goAndTongues(browser, base, lang, options = {}) {
   const last = await visitor.type('cli.Put(ctx, "hello", "more")');
   assert.equal(last.err.length, 0);
 
-  const place = visitor.page.locator('[data-place="inspector"]');
-  if (await place.isVisible()) await place.click();
-  await visitor.page.getByRole("tab", { name: names.request, exact: true }).click();
+  await visitor.showTab("request");
   const text = (id) => visitor.byTestId(`tongue-${id}`).innerText();
   assert.match(await text("etcdctl"), /etcdctl put hello more/);
   assert.match(await text("go"), /cli\.Put\(ctx, "hello", "more"\)/);

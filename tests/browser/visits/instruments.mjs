@@ -22,9 +22,7 @@ const USES = {
     visitor.byTestId("field-way").getByText(/^--lease=\w+ → .* → PutRequest.lease → KeyValue.lease/).waitFor()],
   checks: [".operations button", (visitor) =>
     inspector(visitor).locator('.operations button[aria-pressed="true"]').waitFor()],
-  program: [".program-head .button--primary", (visitor) =>
-    visitor.until(async () => (await visitor.lastAnswer()).command?.includes("go run "), "it doesn't run")],
-  decisions: [".why-at", (visitor) => visitor.page.getByRole("button", { name: "Return to now" }).waitFor()],
+  decisions: [".why-at", (visitor) => visitor.page.getByRole("button", { name: "Back to now" }).waitFor()],
 };
 
 /** Presses keys in turn until what has the focus matches. */

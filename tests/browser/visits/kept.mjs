@@ -33,7 +33,7 @@ function restored(visitor, command = "put hello world") {
 }
 
 async function startNewSession(visitor) {
-  await visitor.button("Menu").click();
+  await visitor.button("Console menu").click();
   const item = visitor.page.locator("[data-act=reset]");
   await item.click();
   await item.filter({ hasNotText: /^New session$/ }).click();
@@ -83,7 +83,7 @@ async function startAfresh(browser, base) {
   assert.equal((await visitor.exec("etcdctl get hello")).stdout, "", "a new cluster");
   await reload(visitor);
   await visitor.settled();
-  await visitor.button("Menu").click();
+  await visitor.button("Console menu").click();
   await visitor.page.getByRole("menuitem", { name: "New session" }).waitFor();
   await visitor.leave();
 }
@@ -196,7 +196,7 @@ async function lesson(browser, base) {
   await done();
   await reload(visitor);
   await done();
-  await visitor.button("Leave the lesson").click();
+  await visitor.openPlayground();
   await visitor.types("etcdctl get mine", "mine", "1");
   await visitor.leave();
 }

@@ -215,7 +215,7 @@ async function typingWhileLinkLoads(browser, base) {
     while (host.requests.length < 3) await page.waitForEvent("response");
     host.repair("first");
     await page.waitForFunction(
-      () => document.querySelector(".app:not([data-prerendered]) #command")?.value === "echo dra",
+      () => document.querySelector(".learn:not([data-prerendered]) #command")?.value === "echo dra",
     );
     // A shared session opens with its clock paused.
     await page.getByRole("button", { name: "Run until response" }).click();

@@ -12,7 +12,7 @@ async function paper(browser, base) {
   await visitor.types("etcdctl put hello world", "OK");
   await page.emulateMedia({ media: "print" });
   await page.setViewportSize({ width: 794, height: 1123 });
-  const panels = ["stage", "terminal", "inspector", "timeline", "story"];
+  const panels = ["stage", "terminal", "inspector"];
   // All at one moment: the page is laid out anew meanwhile.
   const overlapping = () => page.evaluate((panels) => {
     const find = (id) => document.querySelector(`[data-testid="${id}"]`)?.getBoundingClientRect();
@@ -22,7 +22,7 @@ async function paper(browser, base) {
       before(a.bottom, b.top) || before(b.bottom, a.top) || before(a.right, b.left) || before(b.right, a.left);
     const pairs = boxes.flatMap(([one, a], at) =>
       boxes.slice(at + 1).filter(([, b]) => !apart(a, b)).map(([other]) => `${one} and ${other} lie over one another`));
-    return boxes.length < 4 ? [`on paper: ${boxes.map(([id]) => id)}`] : pairs;
+    return boxes.length < 3 ? [`on paper: ${boxes.map(([id]) => id)}`] : pairs;
   }, panels);
   let found = [];
   await visitor.until(async () => (found = await overlapping()).length === 0, () => found.join(", "), 10_000);

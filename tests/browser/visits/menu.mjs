@@ -24,9 +24,9 @@ async function greets(visitor, wanted) {
 async function members(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put k v", "OK");
-  await open(visitor);
-  const five = menu(visitor).locator("[data-act=members-5]");
-  const [before, last] = [await five.boundingBox(), menu(visitor).locator("[data-act=reset]")];
+  await visitor.button("Console menu").click();
+  const five = visitor.page.locator("[data-act=members-5]");
+  const [before, last] = [await five.boundingBox(), visitor.page.locator("[data-act=reset]")];
   await five.click();
   await five.getByText("Start a new session with 5 members?").waitFor();
   assert.equal((await five.boundingBox()).y, before.y);
@@ -36,8 +36,8 @@ async function members(browser, base) {
   assert.equal((await visitor.state()).members.length, 5);
   await greets(visitor, /^The 5 members have elected infra\d as their leader/);
   // Nothing was typed: nothing is asked.
-  await open(visitor);
-  const one = menu(visitor).locator("[data-act=members-1]");
+  await visitor.button("Console menu").click();
+  const one = visitor.page.locator("[data-act=members-1]");
   await Promise.all([visitor.page.waitForNavigation(), one.click()]);
   await visitor.settled();
   assert.equal((await visitor.state()).members.length, 1);
@@ -49,7 +49,7 @@ async function members(browser, base) {
     by several presses. */
 async function closes(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
-  const items = menu(visitor).locator("[role=menuitem]:not([data-act^=members], [data-act=reset], [data-act=telling], [data-act=other-view])");
+  const items = menu(visitor).locator("[role=menuitem]:not([data-act=telling])");
   await open(visitor);
   const names = await items.evaluateAll((all) => all.map((it) => it.checkVisibility() && it.innerText));
   assert.ok(names.filter(Boolean).length >= 5, `only ${names}`);

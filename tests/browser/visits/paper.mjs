@@ -7,12 +7,12 @@ import { Visitor } from "../visitor.mjs";
 
 const WORDS = {
   en: {
-    without: "Run without this rule", lost: /A client saw a wrong result at \d/,
+    lost: /A client saw a wrong result at \d/,
     index: "The Raft paper, figure by figure", moment: "(d) infra5 returns",
     rule: "Re-enable the rule",
   },
   zh: {
-    without: "禁用规则后运行", lost: /客户端在第 \d/,
+    lost: /客户端在第 \d/,
     index: "Raft 论文，逐图演示", moment: "(d) infra5 回来了",
     rule: "重新启用规则",
   },
@@ -33,7 +33,7 @@ async function playStep(visitor, number) {
 
 const moments = (lang) => async (browser, base) => {
   const words = WORDS[lang];
-  const query = "&lesson=paper-read&step=2";
+  const query = "&lesson=paper-read-without&step=2";
   const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, query });
   const story = visitor.byTestId("story");
   await stepIs(visitor, 1, "done");
@@ -41,8 +41,8 @@ const moments = (lang) => async (browser, base) => {
   await playStep(visitor, 2);
   await visitor.byTestId("step-2").getByRole("button").click();
   await stepIs(visitor, 2, "current");
-  await story.getByRole("button", { name: words.without }).click();
-  await story.getByRole("button", { name: words.rule }).waitFor();
+  await story.getByRole("button", { name: words.rule }).click();
+  await story.getByRole("button", { name: words.rule }).waitFor({ state: "detached" });
   await stepIs(visitor, 1, "done");
   await stepIs(visitor, 2, "current");
   await playStep(visitor, 2);
@@ -84,8 +84,7 @@ async function leap(browser, base) {
   await story.getByText("a committed write is gone").waitFor();
   assert.match(await story.innerText(), words.lost);
   await story.getByRole("button", { name: words.rule }).click();
-  await story.getByRole("button", { name: words.without }).click();
-  await story.getByRole("button", { name: words.rule }).waitFor();
+  await story.getByRole("button", { name: words.rule }).waitFor({ state: "detached" });
   await stepIs(visitor, 3, "done");
   await stepIs(visitor, 4, "current");
   await visitor.leave();
@@ -108,29 +107,6 @@ async function presses(browser, base) {
   await other.leave();
 }
 
-/** In the Workbench, each classroom demo plays its first step, which can then be stepped through change by change. */
-async function demos(browser, base) {
-  for (const demo of ["paper-election", "paper-split", "partition", "paper-commit", "paper-read-without"]) {
-    const visitor = await Visitor.open(browser, base, { mode: "workbench", viewport: { width: 1440, height: 900 } });
-    await visitor.openLessons();
-    await visitor.byTestId(`moment-${demo}`).click();
-    await playStep(visitor, 1);
-    const at = () => visitor.page.evaluate(() => window.etcdscope.position());
-    const turn = async (key) => {
-      const before = JSON.stringify(await at());
-      await visitor.page.locator(`[aria-keyshortcuts="${key}"]`).first().click();
-      await visitor.until(async () => JSON.stringify(await at()) !== before, `${key} leads nowhere`);
-      return at();
-    };
-    await turn(",");
-    const back = await turn(",");
-    assert.ok(back.past, "a step back leads to the past");
-    assert.ok((await turn(".")).time >= back.time, "a step on leads on");
-    assert.equal((await turn(",")).time, back.time, "back again is where one was");
-    await visitor.leave();
-  }
-}
-
 /** A later step of a lesson: what it speaks of has happened, also after commands of one's own. */
 async function later(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=partition" });
@@ -149,7 +125,6 @@ async function later(browser, base) {
 }
 
 export const visits = [
-  ["lesson: what lectures show is three presses away, and turned over like pages", demos, { full: true }],
   ["lesson: a later step goes on from those before it", later, { full: true }],
   ["paper: three presses lead to a figure, and a later step has what it speaks of", presses, { full: true }],
   ["paper: a moment opens by its link, and a step is done once more", moments("en")],

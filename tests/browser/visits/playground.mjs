@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 
 import { Learner } from "../learn.mjs";
 
-const isWorkbench = (learner) => learner.page.locator(".app").waitFor();
+const isWorkbench = (learner) => learner.page.locator("html[data-mode=workbench] .learn").waitFor();
 
 async function throughTheApi(browser, base) {
   const learner = await Learner.open(browser, base);
@@ -66,23 +66,6 @@ async function everySize(browser, base) {
     }
     await learner.leave();
   }
-}
-
-async function switching(browser, base) {
-  const learner = await Learner.open(browser, base);
-  await learner.skipStage();
-  await learner.button("Menu").click();
-  await learner.page.getByRole("menuitem", { name: "Open in the Workbench" }).click();
-  await isWorkbench(learner);
-  await learner.types("etcdctl get hello", "hello", "world");
-  await learner.page.reload();
-  await isWorkbench(learner);
-  await learner.health("revision", /r2/);
-  await learner.button("Simple view").click();
-  await learner.atStage(1);
-  await learner.tab("Lessons").click();
-  await learner.byTestId("door-see").waitFor();
-  await learner.leave();
 }
 
 async function olderAddresses(browser, base) {
@@ -214,7 +197,6 @@ export const visits = [
   ["playground: a command through the API opens it, with the documented test IDs", throughTheApi],
   ["playground: members and links offer faults, and the scrubber rewinds", faultsAndRewind],
   ["playground: one to seven members", everySize, { full: true }],
-  ["playground: the Workbench has the same cluster and is remembered", switching],
   ["playground: older links, sessions and URLs open the Workbench", olderAddresses, { full: true }],
   ["playground: a dropped lesson with stages plays like the tour", ownStagedLesson],
 ];

@@ -37,7 +37,8 @@ async function runs(browser, base) {
 async function opened(browser, base, options) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench", ...options });
   const { page } = visitor;
-  await page.getByRole("tab", { name: "Program", exact: true }).click();
+  await visitor.openGoEditor();
+  await page.locator("select.program-name").selectOption("tutorial.go");
   const field = codeEditor(page, "Source code");
   await field.waitFor();
   const now = page.locator(".code-line[data-at=now]");
@@ -127,7 +128,6 @@ func PutKey(key string, value string) {
 
   await page.reload();
   await visitor.settled();
-  await page.getByRole("tab", { name: "Program", exact: true }).click();
   await field.waitFor();
   assert.equal(await field.inputValue(), wrong);
   await visitor.leave();

@@ -1,5 +1,5 @@
 // What commit 2c95a05 released, named: programs written against the page as it was then still find
-// all of it. This visit passes on that page too. The tool's part is in tests/native/cli/released.rs.
+// all of it. The tool's part is in tests/native/cli/released.rs.
 
 import assert from "node:assert/strict";
 
@@ -11,7 +11,7 @@ const METHODS = [
 ];
 
 const AT_FIRST = [
-  "stage", "terminal", "endpoint", "shell-shell 1", "inspector", "timeline", "playhead",
+  "stage", "terminal", "endpoint", "shell-shell 1", "inspector",
   "clock", "speed", "health-leader", "health-term", "health-revision", "health-quorum",
   "node-infra1", "node-infra2", "node-infra3",
 ];
@@ -39,6 +39,8 @@ async function named(browser, base) {
   const { stdout } = await visitor.exec("etcdctl lease grant 60");
   await visitor.page.locator("#tab-leases").click();
   await found(visitor, `lease-${/^lease ([0-9a-f]+)/.exec(stdout)[1]}`);
+  await visitor.showTab("time");
+  await found(visitor, "timeline", "playhead");
   // A heartbeat is never far.
   for (let ms = 0; ms < 200 && !(await visitor.page.locator('[data-testid^="msg-"]').count()); ms += 1) {
     await visitor.advance(1);

@@ -15,7 +15,7 @@ const dialog = (visitor) => visitor.page.locator("#rules");
 const status = (visitor) => visitor.byTestId("hunt");
 
 async function openRules(visitor) {
-  await visitor.page.locator(".cluster .panel__head [data-act=rules]").click();
+  await visitor.chooseDetails("rules");
   await checks(visitor).getByRole("switch").first().waitFor();
 }
 
@@ -175,7 +175,7 @@ async function decisions(browser, base) {
   const whose = visitor.page.getByRole("button", { name: leader, exact: true });
   assert.equal(await whose.getAttribute("aria-pressed"), "true", "only its own");
   await rows.last().getByRole("button").click();
-  await visitor.page.getByRole("button", { name: "Return to now" }).waitFor();
+  await visitor.page.getByRole("button", { name: "Back to now" }).waitFor();
   await visitor.leave();
 }
 

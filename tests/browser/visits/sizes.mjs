@@ -1,5 +1,5 @@
 // Every size that people have: each panel is whole or one tap away, names never overlap, no control
-// lies beyond an edge; panels are resized, folded and made large; words on the drawings stay free.
+// lies beyond an edge; panels are resized and made large; words on the drawings stay free.
 
 import assert from "node:assert/strict";
 
@@ -12,14 +12,16 @@ const SIZES = [
   [360, 640], [390, 844], [560, 315], [640, 360], [700, 400], [800, 450], [820, 1180], [1024, 768],
   [1280, 720], [1366, 768], [1440, 900], [1920, 1080], [2560, 1440],
 ];
-const PANELS = ["Cluster", "Log", "Console", "Inspector", "Time"];
+const PANELS = ["Console", "Cluster", "Log", "Inspector", "Time"];
+/** The item of the Details menu that shows a panel. */
+const ITEMS = { Cluster: "logs", Log: "logs", Inspector: "tab-leases", Time: "tab-time" };
 
 /** Runs in the page: what is wrong with what shows, in words. */
 function look() {
   const width = window.innerWidth;
   // Enlarged four times, a window has no room for a whole panel: one scrolls to it.
   const { scrollHeight } = document.documentElement;
-  const [above, below] = window.innerHeight < 288 ? [-scrollY, scrollHeight - scrollY] : [0, window.innerHeight];
+  const [above, below] = window.innerHeight < scrollHeight ? [-scrollY, scrollHeight - scrollY] : [0, window.innerHeight];
   /** What can be seen of an element: its box, cut by the window and by all that clips it. */
   const seen = (element) => {
     const box = element.getBoundingClientRect();
@@ -38,7 +40,7 @@ function look() {
     const cut = box.width - (right - left) > 1 || box.height - (bottom - top) > 1;
     return { box, cut, scrolls, there: box.width > 0 && box.height > 0 };
   };
-  const all = (selector) => [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility());
+  const all = (selector) => [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility({ visibilityProperty: true }));
   const whole = (selector, least) => {
     const found = all(selector).map(seen).filter((it) => it.there);
     return found.length >= least && found.every((it) => !it.cut);
@@ -54,7 +56,7 @@ function look() {
   };
   const name = (it) => it.getAttribute("aria-label") || it.textContent.trim() || it.className;
   const beyond = all("button, select, input, a[href], [role=slider], [role=separator]")
-    .filter((it) => !it.closest("[popover]:not(:popover-open), .unseen, .banner[data-past=false]"))
+    .filter((it) => !it.closest("[popover]:not(:popover-open), .unseen"))
     .map((it) => [name(it), seen(it)])
     .filter(([, it]) => it.there && it.cut && !it.scrolls)
     .map(([name]) => name);
@@ -64,9 +66,8 @@ function look() {
   return { panels, beyond, overlap };
 }
 
-/** Each panel whole, or whole after one tap on the row of places. */
+/** Each panel whole, or whole after one choice in the Details menu. */
 async function judge(visitor, state) {
-  const views = visitor.page.getByRole("navigation", { name: "Views" });
   const settled = () => visitor.page.evaluate(() =>
     new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
   const wrong = [];
@@ -77,20 +78,15 @@ async function judge(visitor, state) {
     if (overlap) wrong.push(`${where}: names overlap`);
     return panels;
   };
+  const close = () => visitor.page.evaluate(() =>
+    document.querySelector("[data-act=close-details], [data-layout~=details] [data-act=close-side]")?.click());
   for (const panel of PANELS) {
     if ((await judged("at first"))[panel]) continue;
-    const way = views.getByRole("button", { name: panel, exact: true });
-    if (!(await way.isVisible())) {
-      wrong.push(`no way to ${panel}`);
-      continue;
-    }
-    await way.click();
+    await close();
+    if (ITEMS[panel]) await visitor.chooseDetails(ITEMS[panel]);
     if (!(await judged(panel))[panel]) wrong.push(`${panel} is not whole after a tap`);
   }
-  const cluster = views.getByRole("button", { name: "Cluster", exact: true });
-  if (await cluster.isVisible() && (await cluster.getAttribute("aria-pressed")) === "false") {
-    await cluster.click();
-  }
+  await close();
   assert.deepEqual(wrong, [], state);
 }
 
@@ -114,10 +110,10 @@ async function everySize(browser, base, sizes, query = "") {
 }
 
 /** Buttons that a tap would miss, for something lies over them. */
-const covered = (visitor) => visitor.page.locator(".header button, .foot button").evaluateAll((all) =>
+const covered = (visitor) => visitor.page.locator(".header button, .time-bar button").evaluateAll((all) =>
   all.filter((it) => {
     const { x, y, width, height } = it.getBoundingClientRect();
-    return width && !it.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+    return width && it.checkVisibility({ visibilityProperty: true }) && !it.contains(document.elementFromPoint(x + width / 2, y + height / 2));
   }).map((it) => it.getAttribute("aria-label") ?? it.innerText));
 
 /** The browser's own type size, as a visitor sets it: "Large" and "Very large". */
@@ -143,7 +139,7 @@ async function largeType(_, base) {
 
 /** Twelve rows on a desktop, and the first command above its button on a telephone. */
 async function terminal(browser, base) {
-  const visitor = await Visitor.open(browser, base, { mode: "workbench", panels: "" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", details: false });
   for (const [width, height] of [[1366, 768], [1440, 900], [1920, 1080]]) {
     await visitor.page.setViewportSize({ width, height });
     const rows = () => visitor.page.locator(".shell").evaluate((it) =>
@@ -165,7 +161,7 @@ async function terminal(browser, base) {
 async function seams(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
-  const side = page.getByRole("separator", { name: "Console and inspector width" });
+  const side = page.getByRole("separator", { name: "Console width" });
   const wide = async () => (await visitor.byTestId("stage").boundingBox())?.width;
   const first = await wide();
   await side.focus();
@@ -183,30 +179,13 @@ async function seams(browser, base) {
   await visitor.until(async () => Math.abs((await wide()) - moved) < 2, "the next visit finds it where it was");
   await side.dblclick({ position: { x: 0, y: 80 } });
   await visitor.until(async () => Math.abs((await wide()) - first) < 2, "a double click resets it");
-  // Enter folds, the row brings back.
-  const inspector = page.getByTestId("inspector");
-  await page.getByRole("separator", { name: "Console size" }).press("Enter");
-  await inspector.waitFor({ state: "hidden" });
-  const views = page.getByRole("navigation", { name: "Views" });
-  await views.getByRole("button", { name: "Inspector", exact: true }).click();
-  await inspector.waitFor();
-  // So does the menu, for everything at once.
-  await side.press("Enter");
-  await inspector.waitFor({ state: "hidden" });
-  await page.getByRole("button", { name: "Menu", exact: true }).click();
-  await page.getByRole("menuitem", { name: "Reset panel sizes" }).click();
-  await inspector.waitFor();
-  await page.keyboard.press("Escape");
-  // The cluster over all others, and back with Escape; a title row does the same.
-  await visitor.panelButton("Cluster").click();
-  await visitor.until(async () => (await wide()) > 1_400, "the cluster covers the others");
+  // The cluster over all others, and back with Escape.
+  await visitor.button("Maximize Cluster").click();
+  await visitor.byTestId("terminal").waitFor({ state: "hidden" });
   assert.ok(await page.locator(".log").isVisible());
+  await visitor.until(async () => (await page.locator(".member-name").first().boundingBox()).height > 24, "a name is small");
   await page.keyboard.press("Escape");
-  await visitor.until(async () => (await wide()) < 900, "the others are back");
-  await page.locator(".stage .panel__head h2").dblclick();
-  await visitor.until(async () => (await wide()) > 1_400, "a double click makes it large");
-  const name = await page.locator(".member-name").first().boundingBox();
-  assert.ok(name.height > 24, `a name can be read from the back row: ${name.height} px`);
+  await visitor.byTestId("terminal").waitFor();
   await visitor.leave();
 }
 
@@ -231,7 +210,7 @@ async function wheel(browser, base) {
   const watched = await watchedPage(browser, base, { mode: "workbench" });
   await watched.page.route("**/article", (route) => route.fulfill({
     contentType: "text/html",
-    body: `<body style="margin:0;height:4000px"><iframe src="${base}" width="1000" height="700"></iframe>`,
+    body: `<body style="margin:0;height:4000px"><iframe src="${base}?view=time" width="1000" height="700"></iframe>`,
   }));
   await watched.page.goto(`${base}article`);
   const frame = watched.page.frameLocator("iframe");
@@ -251,6 +230,7 @@ async function words(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench", viewport: { width: 1280, height: 720 } });
   const { page } = visitor;
   await visitor.pause();
+  await visitor.showTab("time");
   await visitor.exec("etcdctl lease grant 10");
   await visitor.exec("sim kill infra3");
   await visitor.advance(300);
@@ -324,7 +304,7 @@ async function labels(browser, base) {
     [1440, 900], [1440, 900, true], [1024, 768], [1024, 768, true], [390, 844], [390, 844, true],
   ]) {
     await page.setViewportSize({ width, height });
-    const cluster = visitor.panelButton("Cluster");
+    const cluster = page.locator(".stage [data-act=maximize]");
     if (large) await cluster.click();
     let seen = 0;
     for (const at of moments) {
@@ -400,6 +380,7 @@ async function now(browser, base) {
   const visitor = new Visitor(watched, "en", base);
   await watched.page.goto(link);
   await visitor.settled();
+  await visitor.showTab("time");
   const label = visitor.page.locator(".now span");
   await label.waitFor();
   const away = async () => {
@@ -415,6 +396,7 @@ async function nowAlone(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.pause();
+  await visitor.showTab("time");
   await visitor.advance(520_000);
   const over = () => page.locator(".timeline").evaluate((axis) => {
     const now = axis.querySelector(".now span");
@@ -448,7 +430,7 @@ export const visits = [
   ["sizes: five members", (b, u) => everySize(b, u, [[390, 844], [1366, 768]], "&members=5"), { full: true }],
   ["sizes: a larger type", largeType, { full: true }],
   ["sizes: the terminal's rows and its first command", terminal, { full: true }],
-  ["sizes: seams, folds, one panel large", seams],
+  ["sizes: seams, one panel large", seams],
   ["sizes: a menu in a window that turns", menu, { full: true }],
   ["sizes: the article keeps its wheel", wheel, { full: true }],
   ["sizes: no line through words, no fault left out", words, { full: true }],

@@ -50,11 +50,6 @@ async function everyField(browser, base) {
   await check("#command", ".terminal");
   await student.goButton().tap();
   await check(".code", ".learn-editor");
-  await student.chooseFromMenu("Open in the Workbench");
-  await student.paste('func Greet() {\n\tfmt.Println("good", "morning")\n}');
-  await check(".code", ".inspector");
-  await student.button("Run").tap();
-  await student.page.getByRole("region", { name: "Output" }).getByText("good morning").waitFor();
   await student.leave();
 }
 

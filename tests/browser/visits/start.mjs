@@ -14,7 +14,7 @@ async function told(browser, base, hinder, { scripts = true } = {}) {
   const box = page.locator(scripts ? ".boot[role=alert]" : ".boot-stuck");
   await box.getByText(/./).first().waitFor();
   const text = await box.innerText();
-  if (scripts) assert.equal(await page.locator(".app, .boot-wait").count(), 0, "it looks as if there were a cluster");
+  if (scripts) assert.equal(await page.locator(".learn, .boot-wait").count(), 0, "it looks as if there were a cluster");
   await context.close();
   return text;
 }

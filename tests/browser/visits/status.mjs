@@ -1,4 +1,4 @@
-// The status line: what it says is so, it stands still while time flows, and pause means pause.
+// The summary of the cluster's health is true, and pause means pause.
 
 import assert from "node:assert/strict";
 
@@ -6,7 +6,7 @@ import { Visitor } from "../visitor.mjs";
 
 /** The sentence, without what only keeps a place for later. */
 async function sentence(visitor) {
-  const text = await visitor.page.locator(".banner .sentence summary").innerText();
+  const text = await visitor.byTestId("health-summary").textContent();
   return text.replace(/[\s\u2007]+/g, " ").trim();
 }
 
@@ -33,6 +33,7 @@ async function isolated(browser, base) {
   await visitor.pause();
   await choose(visitor, leader, "Isolate from peers");
   await visitor.health("quorum", /1\/3$/, 5_000);
+  await visitor.showTab("time");
   const jump = visitor.button("Jump to next election");
   assert.equal(await jump.getAttribute("aria-disabled"), "false");
   await says(visitor, new RegExp(`^${leader} has lost quorum`));
@@ -50,7 +51,7 @@ async function isolated(browser, base) {
   await visitor.health("quorum", /2\/3$/);
   // A new leader's first entry waits for its quorum.
   await visitor.advance(100);
-  await says(visitor, new RegExp(`${leader} cut off.*nothing pending$`));
+  await says(visitor, new RegExp(`${leader} cut off`));
   await visitor.leave();
 }
 
@@ -93,7 +94,7 @@ async function hide(browser, base) {
   const link = await pastLink(visitor);
   await visitor.page.evaluate((it) => etcdscope.open(it), link);
   const notice = visitor.notice();
-  const panel = () => visitor.page.locator("aside.lesson").boundingBox();
+  const panel = () => visitor.byTestId("terminal").boundingBox();
   await visitor.button("Hide").waitFor();
   const before = await panel();
   await visitor.button("Hide").click();
@@ -111,71 +112,6 @@ async function hide(browser, base) {
   await visitor.page.getByRole("menuitem", { name: "Back to my session" }).click();
   assert.ok(!(await notice.isVisible()), "it is hidden for good");
   await visitor.leave();
-}
-
-/** On a telephone, what is said of the past and of a link are thin lines, and the log shows. */
-async function thin(browser, base) {
-  for (const lang of ["en", "zh"]) {
-    const visitor = await Visitor.open(browser, base,
-      { mode: "workbench", lang, viewport: { width: 390, height: 844 }, hasTouch: true });
-    const link = await pastLink(visitor);
-    await visitor.page.evaluate((it) => etcdscope.open(it), link);
-    const height = async (it) => (await it.boundingBox()).height;
-    const lines = [await height(visitor.page.locator(".banner")), await height(visitor.notice())];
-    assert.ok(lines.every((it) => it <= 44), `${lang}: lines of ${lines} px`);
-    const entries = visitor.page.locator('[data-testid^="entry-infra1-"]');
-    const box = await entries.last().boundingBox();
-    const below = await visitor.page.locator(".panel.terminal").boundingBox();
-    assert.ok(box.y + box.height <= below.y, `${lang}: the log is cut off`);
-    await visitor.leave();
-  }
-}
-
-/** Nothing jumps: while entries pile up for a member that is cut off, each part keeps its place. */
-async function standsStill(browser, base) {
-  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
-  await says(visitor, /^infra\d is leader, all connected · nothing pending$/);
-  await visitor.exec("sim isolate infra3");
-  await says(visitor, /^infra3 cut off/);
-  await visitor.exec("etcdctl put k 0");
-  const place = async () => {
-    const boxes = [".sentence .how", ".sentence .pending"].map(
-      async (it) => (await visitor.page.locator(`.banner ${it}`).boundingBox()).x);
-    return Promise.all(boxes);
-  };
-  await says(visitor, /, log behind by 1\b/);
-  const before = await place();
-  for (let count = 1; count < 12; count += 1) {
-    await visitor.exec(`etcdctl put k ${count}`);
-    const now = await place();
-    assert.ok(now.every((x, at) => Math.abs(x - before[at]) < 0.5), `${before} became ${now}`);
-  }
-  await says(visitor, /, log behind by 12 · nothing pending$/);
-  await visitor.leave();
-}
-
-/** No part of the sentence is cut at any size; on a telephone neither. */
-async function fits(browser, base) {
-  for (const lang of ["en", "zh"]) {
-    const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
-    await visitor.exec("sim isolate infra3");
-    await visitor.exec("etcdctl put k v");
-    await says(visitor, /infra3 .*1/);
-    for (const [width, height] of [[1440, 900], [1366, 768], [1024, 768], [390, 844], [700, 400]]) {
-      await visitor.page.setViewportSize({ width, height });
-      const cut = await visitor.page.locator(".banner .sentence :is(b, .how, .waits)").evaluateAll((all) => {
-        const line = all[0].closest("summary").getBoundingClientRect();
-        // What waits stands below the line where there is no room.
-        const seen = (it) => it.getBoundingClientRect().top < line.bottom;
-        const isCut = (it) => it.scrollWidth > it.clientWidth + 1 || it.getBoundingClientRect().right > line.right + 1;
-        return all.filter((it) => seen(it) && isCut(it)).map((it) => it.textContent);
-      });
-      assert.deepEqual(cut, [], `${lang} ${width}`);
-      const { height: tall } = await visitor.page.locator(".banner").boundingBox();
-      assert.ok(tall <= 36, `${lang} ${width}: ${tall} px`);
-    }
-    await visitor.leave();
-  }
 }
 
 /** Why a vote was given, with both logs; a press on the decision leads to its moment. */
@@ -202,8 +138,8 @@ async function alarm(browser, base) {
   await visitor.type("dd if=/dev/zero of=big bs=1000 count=300");
   // Its size is known once it is on disk.
   await visitor.type("for i in 1 2 3 4 5; do etcdctl put page < big; done; sleep 1; etcdctl put page < big");
-  await says(visitor, /^NOSPACE, no puts \(fix: compact, defrag, disarm\) · nothing pending$/);
-  const look = () => visitor.page.locator(".banner .how").evaluate((it) => {
+  await says(visitor, /^NOSPACE, no puts \(fix: compact, defrag, disarm\)$/);
+  const look = () => visitor.byTestId("health-summary").evaluate((it) => {
     const [red, box] = [document.createElement("i"), it.getBoundingClientRect()];
     red.style.color = "var(--color-danger)";
     it.append(red);
@@ -225,18 +161,15 @@ async function alarm(browser, base) {
   await visitor.leave();
 }
 
-/** All members down: their disks still have a term and keys, and who asks waits. */
+/** All members down: their disks still have a term and keys. */
 async function down(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put k v", "OK");
   // A member writes its database every 100 ms; until then only its log has the key.
   await visitor.advance(200);
   for (const member of ["infra1", "infra2", "infra3"]) await visitor.exec(`sim kill ${member}`);
-  await says(visitor, /no quorum: infra1, infra2, infra3 down · nothing pending$/);
+  await says(visitor, /no quorum: infra1, infra2, infra3 down$/);
   assert.deepEqual([await visitor.health("term"), await visitor.health("revision")], ["t2", "r2"]);
-  await visitor.prompt().focus();
-  await visitor.page.keyboard.type("etcdctl watch k\n");
-  await says(visitor, /1 pending$/);
   await visitor.leave();
 }
 
@@ -244,9 +177,6 @@ export const visits = [
   ["status: the leader cut off while paused: no quorum, and an election to jump to", isolated],
   ["status: pause means pause", pauseMeansPause, { full: true }],
   ["status: what is hidden stays hidden", hide, { full: true }],
-  ["status: thin lines on a telephone", thin, { full: true }],
-  ["status: nothing jumps while time flows", standsStill, { full: true }],
-  ["status: the sentence fits", fits, { full: true }],
   ["status: an alarm is red and names the way out", alarm, { full: true }],
   ["status: all members down are no new cluster", down, { full: true }],
   ["status: why a vote was given", vote, { full: true }],

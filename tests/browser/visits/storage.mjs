@@ -30,7 +30,7 @@ const WORDS = {
 async function opened(browser, base, lang, tab, options) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, ...options });
   const { page } = visitor;
-  if (options.viewport) await page.locator('.places [data-place="inspector"]').click();
+  if (options.viewport) await visitor.showTab("revisions");
   const wanted = page.getByRole("tab", { name: tab, exact: true });
   await wanted.focus();
   await page.keyboard.press("ArrowRight");

@@ -57,7 +57,7 @@ async function record(locator, selector, attribute) {
 }
 
 async function valuesInLanes(browser, base) {
-  const visitor = await open(browser, base, { panels: "", viewport: { width: 1366, height: 650 } });
+  const visitor = await open(browser, base, { details: true, viewport: { width: 1366, height: 650 } });
   assert.equal(await visitor.byTestId("store").locator("button, [tabindex]").count(), 0);
   await run(visitor, "put hello world", "put color blue", "put hello etcd", "del color");
   await becomes(visitor, texts(lane(visitor, "hello").locator(".store-text")), ["world", "etcd"]);
@@ -69,9 +69,6 @@ async function valuesInLanes(browser, base) {
     "revisions are in order",
   );
   assert.deepEqual([dots[2].y, dots[3].y].map(Math.round), [dots[0].y, dots[1].y].map(Math.round));
-  // The first put does not switch tabs, and a low window shows the store instead of the log.
-  assert.equal(await visitor.page.locator("#tab-revisions").getAttribute("aria-selected"), "true");
-  assert.equal(await visitor.page.locator(".panel.timeline").isVisible(), false);
   await visitor.leave();
 }
 
@@ -276,7 +273,8 @@ async function outcomes(browser, base) {
 
   await visitor.exec("put x y --lease=1234");
   await becomes(visitor, texts(visitor.byTestId("cluster-summary")), ["Write rejected"]);
-  await becomes(visitor, texts(page.locator(".learn-below > .tint-rejected")), ["x = y", "x = y", "x = y"]);
+  await becomes(visitor, texts(page.locator("[data-read] text")), ["b = 1", "b = 1", "b = 1"]);
+  await becomes(visitor, async () => await page.locator(".log td.tint-rejected").count(), 3);
 
   const { time } = await visitor.state();
   await visitor.advance(20_000);

@@ -7,11 +7,11 @@ import { Visitor } from "../visitor.mjs";
 
 const WORDS = {
   en: {
-    start: "How do I use the Go client", leave: "Leave the lesson",
+    start: "How do I use the Go client",
     said: "Step done: ",
   },
   zh: {
-    start: "如何使用 Go 客户端", leave: "离开这一课",
+    start: "如何使用 Go 客户端",
     said: "已完成这一步：",
   },
 };
@@ -65,9 +65,7 @@ const walk = (lang) => async (browser, base) => {
   const { shells } = await visitor.state();
   assert.deepEqual(shells.map((it) => it.name), ["shell 1", "shell 2"]);
 
-  await press(visitor, words.leave, "Shift+Tab");
-  await visitor.until(async () => /^(Learn etcd in one hour|一小时学会 etcd)/.test(await focused(visitor)),
-    "the focus stays here");
+  await visitor.openPlayground();
   await visitor.health("revision", /2$/);
   await visitor.types("etcdctl get mine", "mine", "1");
   await visitor.leave();
@@ -85,7 +83,6 @@ const past = async (browser, base) => {
   );
   await visitor.finishStep();
   await state("done");
-  await visitor.pause();
   const { time } = await visitor.state();
   await visitor.exec("sim seek 1.6s");
   assert.ok((await visitor.state()).time < time);

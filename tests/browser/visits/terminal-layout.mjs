@@ -125,7 +125,8 @@ async function enlarges(visitor, mode) {
     visitor.until(
       async () =>
         (await button.getAttribute("aria-pressed", { timeout: 10_000 })) === String(isEnlarged) &&
-        (await terminal.getAttribute("data-enlarged")) === (isEnlarged ? "true" : null),
+        (await visitor.page.locator(".terminal[data-enlarged], [data-maximized=terminal]").count()) ===
+          Number(isEnlarged),
       `${mode}: enlarged is not ${isEnlarged}`,
     );
   await waitFor(false);
@@ -135,7 +136,7 @@ async function enlarges(visitor, mode) {
   await button.click();
   await waitFor(false);
   if (mode !== "workbench") return;
-  await terminal.locator(".panel__head").dispatchEvent("dblclick");
+  await button.click();
   await waitFor(true);
   await visitor.page.keyboard.press("Escape");
   await waitFor(false);

@@ -8,28 +8,18 @@ import { Visitor } from "../visitor.mjs";
 
 const WORDS = {
   en: {
-    quorum: /^A majority of the voting members/,
     replicate: /^The member is keeping up/,
     follower: /^A member that replicates the leader's log/,
     timer: /^Measures the time since a member last heard from the leader/,
-    lesson: "Lesson: Why three servers and not two?",
-    title: "Why three servers and not two?",
-    leave: "Leave the lesson",
     legend: "Legend",
-    views: "Views",
     message: /^The leader sends new log entries/,
     raftTerm: /^A numbered period that begins with an election/,
   },
   zh: {
-    quorum: /^超过半数的投票成员/,
     replicate: /^该成员复制正常/,
     follower: /^复制 Leader 日志的成员/,
     timer: /^记录距上次收到 Leader 消息的时间/,
-    lesson: "课程：为什么要三台服务器，两台不行？",
-    title: "为什么要三台服务器，两台不行？",
-    leave: "离开这一课",
     legend: "图例",
-    views: "页面",
     message: /^Leader 发送新的日志条目/,
     raftTerm: /^每次选举开始一个新任期/,
   },
@@ -73,31 +63,30 @@ const mouse = (lang) => async (browser, base) => {
   await term(visitor, "follower").hover();
   await explains(visitor, "follower", words.follower);
   await page.keyboard.press("Escape");
+  await page.locator(".log [data-act=maximize]").click();
   await term(visitor, "replicate").hover();
   await explains(visitor, "replicate", words.replicate);
+  await page.locator(".log [data-act=maximize]").click();
   await term(visitor, "election-timer").hover();
   await explains(visitor, "election-timer", words.timer);
   await page.keyboard.press("Escape");
   await closed(visitor);
-  // A wide window has no row of figures.
-  await page.setViewportSize({ width: 900, height: 1100 });
-  await term(visitor, "quorum").hover();
-  await explains(visitor, "quorum", words.quorum);
+  await term(visitor, "term").hover();
+  await explains(visitor, "term", words.raftTerm);
   // The pointer can go into it, and it closes behind who leaves.
-  await explanation(visitor).getByText(words.quorum).hover();
+  await explanation(visitor).getByText(words.raftTerm).hover();
   await visitor.keepDrawing(700);
   assert.equal(await explanation(visitor).count(), 1, "it closed under the pointer");
   await visitor.prompt().hover();
   await closed(visitor);
-  await term(visitor, "quorum").click();
-  await explains(visitor, "quorum", words.quorum);
+  await term(visitor, "term").click();
+  await explains(visitor, "term", words.raftTerm);
   assert.ok(await atPrompt(visitor), "a press took the keyboard from the prompt");
-  await explanation(visitor).getByRole("link", { name: words.lesson, exact: true }).click();
-  const lesson = visitor.byTestId("story");
-  await lesson.getByText(words.title, { exact: true }).first().waitFor();
+  await explanation(visitor).getByRole("link").click();
+  await visitor.atStep(1);
   await closed(visitor);
   // The visit waited.
-  await lesson.getByRole("button", { name: words.leave }).click();
+  await visitor.openPlayground();
   await visitor.types("etcdctl get hello", "hello", "world");
   await visitor.leave();
 };
@@ -109,23 +98,18 @@ async function keys(browser, base) {
   const tabs = page.locator('[data-explains]:not(button)[tabindex="0"]:visible');
   assert.equal(await tabs.count(), 0);
   const at = () => page.evaluate(() => document.activeElement.getAttribute("data-explains"));
-  await page.locator(".health [data-explains=leader]").focus();
-  for (const wanted of ["term", "revision", "quorum"]) {
-    await page.keyboard.press("ArrowRight");
-    assert.equal(await at(), wanted);
-  }
-  await explains(visitor, "quorum", WORDS.en.quorum);
+  await visitor.showTab("time");
+  await page.locator(".timeline [data-explains=term]").focus();
+  await explanation(visitor).waitFor();
   await page.keyboard.press("Escape");
   await closed(visitor);
-  assert.equal(await at(), "quorum");
+  assert.equal(await at(), "term");
   await page.keyboard.press("Enter");
   const link = explanation(visitor).getByRole("link");
   await visitor.until(() => link.evaluate((it) => it === document.activeElement), "not at the link");
   await page.keyboard.press("Escape");
   await closed(visitor);
-  await visitor.until(async () => (await at()) === "quorum", "the focus is not back at the term");
-  await page.keyboard.press("ArrowLeft");
-  await explains(visitor, "revision", /^A store-wide counter/);
+  await visitor.until(async () => (await at()) === "term", "the focus is not back at the term");
   // Nothing else in the legend takes the focus: Tab comes to its first term, arrows to the others.
   await visitor.button("Legend").focus();
   await page.keyboard.press("Enter");
@@ -145,18 +129,18 @@ const touch = (lang) => async (browser, base) => {
   const words = WORDS[lang];
   const visitor = await opened(browser, base, { lang, ...phone });
   const { page } = visitor;
-  await term(visitor, "quorum").tap();
-  await explains(visitor, "quorum", words.quorum);
+  await term(visitor, "term").tap();
+  await explains(visitor, "term", words.raftTerm);
   await page.locator(".shell").tap();
   await closed(visitor);
   // Only the enlarged cluster has room for captions.
-  await page.getByRole("navigation", { name: words.views }).getByRole("button").first().tap();
+  await page.locator(".stage [data-act=maximize]").tap();
   await page.locator(".member-term").first().tap();
   await explanation(visitor).getByText(words.raftTerm).waitFor();
   assert.equal(await page.getByRole("menu").count(), 0, "the member's menu opened, too");
-  await term(visitor, "quorum").tap();
-  await explanation(visitor).getByRole("link", { name: words.lesson }).tap();
-  await visitor.byTestId("story").getByText(words.title, { exact: true }).first().waitFor();
+  await term(visitor, "term").tap();
+  await explanation(visitor).getByRole("link").tap();
+  await visitor.atStep(1);
   const wide = await page.evaluate(() => document.documentElement.scrollWidth);
   assert.ok(wide <= 390, "the page scrolls sideways");
   await visitor.leave();
@@ -195,18 +179,17 @@ const early = (press, options) => async (browser) => {
   const page = await context.newPage();
   const host = await serveFaulty({ rest: "stall" });
   await page.goto(`${host.url}?mode=workbench&lang=en`);
-  const quorum = page.locator('[data-explains="quorum"]:visible').first();
-  await quorum[press]();
+  const word = page.locator('[data-explains="term"]:visible').first();
+  await word[press]();
   assert.equal(await page.locator("html[data-rest]").count(), 0, "it was not early");
   host.repair("rest");
-  await page.getByRole("note").getByText(WORDS.en.quorum).waitFor();
+  await page.getByRole("note").getByText(WORDS.en.raftTerm).waitFor();
   await context.close();
   host.close();
 };
 
 export const visits = [
   ["terms: in Request and the legend, in English", request("en"), { full: true }],
-  // A wider window hides the figures that the term belongs to.
   ["terms: pressed before they can answer", early("click", { viewport: { width: 1024, height: 768 } }), { full: true, published: true }],
   ["terms: touched before they can answer", early("tap", phone), { full: true, published: true }],
   ["terms: explained to a mouse, in English", mouse("en"), { full: true }],

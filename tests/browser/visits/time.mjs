@@ -7,16 +7,14 @@ import { Visitor } from "../visitor.mjs";
 
 const WORDS = {
   en: {
-    playhead: "Playhead", back: "Return to now", fork: "Fork here", menu: "Menu",
+    playhead: "Playhead", back: "Back to now", fork: "Continue from here", menu: "Menu",
     value: /^[\d.]+ s of [\d.]+ s, term 2, revision \d+$/,
-    forkAndRun: (line) => `Fork here and run: ${line}`,
     branches: "Branches", commit: "Previous commit", next: "Next commit", fit: "Fit all",
     keys: "Keyboard shortcuts",
   },
   zh: {
-    playhead: "播放头", back: "回到现在", fork: "从这里新建分支", menu: "菜单",
+    playhead: "播放头", back: "回到现在", fork: "从这里继续", menu: "菜单",
     value: /^第 [\d.]+ 秒，共 [\d.]+ 秒，任期 2，revision \d+$/,
-    forkAndRun: (line) => `从这里新建分支并运行：${line}`,
     branches: "分支", commit: "上一次提交", next: "下一次提交", fit: "显示全部",
     keys: "键盘快捷键",
   },
@@ -30,13 +28,14 @@ class Traveller {
       await visitor.types(`etcdctl put hello ${value}`, "OK");
       await visitor.advance(1_000);
     }
+    await visitor.showTab("time");
     return new Traveller(visitor, WORDS[lang]);
   }
 
   constructor(visitor, words) {
     Object.assign(this, { visitor, words, page: visitor.page });
-    this.slider = this.page.getByRole("slider", { name: words.playhead, exact: true });
-    this.status = this.page.locator(".banner");
+    this.slider = this.page.getByRole("slider", { name: words.playhead, exact: true }).and(visitor.byTestId("playhead"));
+    this.status = visitor.byTestId("status");
   }
 
   /** The playhead in microseconds, and the events before it. */
@@ -120,7 +119,7 @@ async function hands(browser, base) {
   await visitor.button(words.commit).click();
   await it.past();
   const before = await it.at();
-  await visitor.button(words.next).click();
+  await page.locator(".timeline").getByRole("button", { name: words.next, exact: true }).click();
   assert.ok((await it.moves(before)) > 0);
   // A mark is gone to by a click and followed.
   const marks = page.locator('.timeline [data-kind="commit"]');
@@ -148,13 +147,13 @@ async function forks(browser, base, lang) {
   // A fault asks first; Escape lets it be, Enter does it on a branch of its own.
   await visitor.byTestId("node-infra3").click();
   await page.getByRole("menuitem", { name: visitor.names.kill }).click();
-  await visitor.button(words.forkAndRun("sim kill infra3")).waitFor();
+  await page.locator(".console__question", { hasText: "sim kill infra3" }).waitFor();
   await it.press("Escape");
-  await visitor.button(words.fork).waitFor();
+  await page.locator(".console__question").waitFor({ state: "detached" });
   await it.past();
   await visitor.byTestId("node-infra3").click();
   await page.getByRole("menuitem", { name: visitor.names.kill }).click();
-  await visitor.button(words.forkAndRun("sim kill infra3")).waitFor();
+  await page.locator(".console__question", { hasText: "sim kill infra3" }).waitFor();
   await it.press("Enter");
   await it.past(false);
   await visitor.health("quorum", /2\/3$/);

@@ -38,6 +38,7 @@ async function through(visitor, endpoint, at) {
   const seen = async () => (await visitor.lastAnswer()).out;
   await visitor.until(async () => (await seen()).length >= 3, "the watch shows no PUT");
   assert.deepEqual(await seen(), ["PUT", key, "world"]);
+  await visitor.showTab("time");
   await visitor.button(visitor.names.jumpExpiry).first().click();
   await visitor.until(async () => (await seen()).length >= 5, "the watch shows no DELETE");
   assert.deepEqual((await seen()).slice(3), ["DELETE", key, ""].slice(0, (await seen()).length - 3));

@@ -29,8 +29,9 @@ const opens = (file) => async (browser, base) => {
 
   const owner = await Visitor.open(browser, base, { mode: "workbench", prepare: store });
   await assertLesson(owner);
-  await owner.button("Leave the lesson").click();
+  await owner.button("All lessons").click();
   assert.match(await owner.byTestId("lesson-quorum").textContent(), /1 of 4/);
+  await owner.openPlayground();
   assert.equal((await owner.exec("etcdctl get my/own")).stdout, "my/own\n1\n");
   await owner.leave();
 };

@@ -5,8 +5,8 @@ import assert from "node:assert/strict";
 import { Learner } from "../learn.mjs";
 
 const step = (number) => `[data-testid=step-${number}][aria-current]`;
-const panel = (name) => `.app[data-large=true][data-shown~=${name}]`;
-const TABS = ["revisions", "leases", "watchers", "storage", "decisions", "request", "checks", "program"];
+const panel = (name) => `.learn[data-maximized=${name}]`;
+const TABS = ["revisions", "leases", "watchers", "storage", "decisions", "request", "checks", "time"];
 
 /** A query string, and a selector that must match a visible element. */
 const COMMON = [
@@ -14,25 +14,26 @@ const COMMON = [
   ["mode=playground", "[data-tab=playground]"],
   ["mode=lessons", "[data-tab=lessons] [data-testid=catalog]"],
   ["lesson=quorum&goto=3", `.player ${step(3)}`],
-  ["view=leases", `${panel("inspector")} #tab-leases[aria-selected=true]`],
-  ["run=etcdctl+put+a+1%0Aetcdctl+put+a+2", ".app [data-testid=health-revision]:text-is('r3')"],
+  ["view=leases", `${panel("details")} #tab-leases[aria-selected=true]`],
+  ["run=etcdctl+put+a+1%0Aetcdctl+put+a+2", ".learn [data-testid=health-revision]:text-is('r3')"],
 ];
 
 const OTHERS = [
   ["mode=learn", ".tour[data-stage='0']"],
-  ["mode=workbench", ".app .stage"],
+  ["mode=workbench", ".learn .stage"],
   ["theme=dark", "html[data-theme=dark] .tour"],
-  ["members=5", ".app [data-testid=node-infra5]"],
-  ["world=members=7+snapshot-count=10", ".app [data-testid=node-infra7]"],
-  ["world=nonsense", ".app [data-testid=node-infra3]"],
+  ["members=5", ".learn [data-testid=node-infra5]"],
+  ["world=members=7+snapshot-count=10", ".learn [data-testid=node-infra7]"],
+  ["world=nonsense", ".learn [data-testid=node-infra3]"],
   ["mode=learn&members=5", "[data-tab=playground]"],
-  ...["cluster", "log", "terminal", "story", "time"].map((name) => [`view=${name}`, panel(name)]),
-  ...TABS.map((name) => [`view=${name}`, `${panel("inspector")} #tab-${name}[aria-selected=true]`]),
+  ...["cluster", "log", "terminal", "program"].map((name) => [`view=${name}`, panel(name)]),
+  ...TABS.map((name) => [`view=${name}`, `${panel("details")} #tab-${name}[aria-selected=true]`]),
   ["view=redis&world=redis=true", "#tab-sides[aria-selected=true]"],
+  ["view=story", "[data-testid=catalog]"],
   ["view=store", "html[data-view=store] .store-body"],
   ["lesson=quorum", `.player ${step(1)}`],
   ["lesson=quorum&step=1", `.player ${step(1)}`],
-  ["lesson=quorum&mode=workbench&goto=2", `.app ${step(2)}`],
+  ["lesson=quorum&mode=workbench&goto=2", `.learn ${step(2)}`],
   ["lesson=quorum&present", "html[data-presenting=true] .player"],
   ["lesson=no-such-lesson", "[data-testid=catalog]"],
   ["mode=learn&stage=8", ".tour[data-stage='7']"],

@@ -14,7 +14,7 @@ const shown = (lang, options = {}) => async (browser, base) => {
   const words = WORDS[lang];
   const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, ...options });
   const { page } = visitor;
-  if (options.viewport) await page.locator('.places [data-place="inspector"]').click();
+  if (options.viewport) await visitor.showTab("revisions");
   await page.locator("#tab-revisions").focus();
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("ArrowRight");

@@ -25,9 +25,6 @@ fn command_on_a_paused_clock_starts_no_election() {
     let members = &user.cluster().members;
     assert!(members.iter().all(|member| member.term == Term(2)));
     assert!(user.is_command_running());
-    let pending = user.screen().by_test_id("status").first(".pending");
-    assert_eq!(pending.attribute("data-some"), Some("true"));
-    pending.assert_contains("1 pending");
 }
 
 #[test]

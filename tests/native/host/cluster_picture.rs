@@ -35,44 +35,41 @@ fn center_of(user: &User, member: &str) -> String {
 }
 
 #[test]
-fn values_do_not_linger_through_an_election() {
+fn running_members_show_what_a_read_returns_through_an_election() {
     let user = User::in_playground();
     user.enter("etcdctl put color red");
     user.wait(Micros::from_secs(1));
     assert_eq!(labels(&user), ["color = red"; 3]);
     user.enter("sim kill infra1");
-    assert_eq!(labels(&user), [""; 0]);
+    assert_eq!(labels(&user), ["color = red"; 2]);
     user.wait_until(|| user.cluster().leader.is_some());
     user.wait(Micros::from_secs(3));
-    assert_eq!(labels(&user), ["color = red"; 3]);
+    assert_eq!(labels(&user), ["color = red"; 2]);
     user.enter(&format!("etcdctl put color blue {ALL_MEMBERS}"));
     user.wait(Micros::from_secs(1));
-    assert_eq!(
-        labels(&user),
-        ["color = red", "color = blue", "color = blue"]
-    );
+    assert_eq!(labels(&user), ["color = blue"; 2]);
+    user.enter(&format!("etcdctl del color {ALL_MEMBERS}"));
+    user.wait(Micros::from_secs(1));
+    assert_eq!(labels(&user), ["no color"; 2]);
 }
 
 #[test]
-fn a_pending_write_is_shown_beside_the_other_members_values() {
+fn a_pending_write_stands_apart_from_the_value_that_a_read_returns() {
     let user = User::in_playground();
     user.enter("etcdctl put color red");
     user.wait(Micros::from_secs(1));
     user.submit("sim kill infra2; sim kill infra3; etcdctl put color blue");
     user.wait(Micros::from_secs(3));
     assert_eq!(user.cluster().leader, None);
-    assert_eq!(
-        labels(&user),
-        ["color = blue", "color = red", "color = red"]
-    );
+    assert_eq!(labels(&user), ["color = red", "color = blue"]);
 }
 
 #[test]
-fn a_value_whose_key_does_not_fit_is_labeled_with_its_revision() {
+fn a_key_that_does_not_fit_keeps_its_last_segments() {
     let user = User::in_playground();
     user.enter("etcdctl put /services/checkout/web/1 10.0.0.3");
     user.wait(Micros::from_secs(1));
-    assert_eq!(labels(&user), ["rev 2"; 3]);
+    assert_eq!(labels(&user), ["…/web/1 = 10.0.0.3"; 3]);
 }
 
 #[test]
@@ -81,7 +78,7 @@ fn branch_of_a_transaction_is_left_to_the_console() {
     user.enter(r#"printf 'value("a") = "1"\n\nput a 2\n\nput a 3\n\n' | etcdctl txn"#);
     user.wait(Micros::from_secs(1));
     assert_eq!(user.revision(), 2);
-    assert_eq!(labels(&user), [""; 0]);
+    assert_eq!(labels(&user), ["a = 3"; 3]);
     assert_eq!(
         user.text_of("cluster-summary"),
         "3 of 3 connected, 2 needed"
@@ -91,7 +88,10 @@ fn branch_of_a_transaction_is_left_to_the_console() {
 #[test]
 fn footer_names_a_lost_quorum_and_keeps_its_buttons() {
     let user = User::in_playground();
-    assert_eq!(picture(&user).texts("button"), ["Kill the leader"]);
+    assert_eq!(
+        picture(&user).texts("button"),
+        ["Messages", "Kill the leader"]
+    );
     user.enter("sim kill infra1; sim kill infra2");
     assert_eq!(
         user.text_of("cluster-summary"),
@@ -99,7 +99,7 @@ fn footer_names_a_lost_quorum_and_keeps_its_buttons() {
     );
     assert_eq!(
         picture(&user).texts("button"),
-        ["Repair everything", "Kill the leader"]
+        ["Messages", "Repair everything", "Kill the leader"]
     );
 }
 

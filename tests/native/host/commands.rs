@@ -6,14 +6,14 @@ use std::{cell::RefCell, rc::Rc};
 use etcdscope::{session::view::Landmark, units::Micros};
 use playground_logic::Command;
 use ui_base::{
-    command::{InspectorTab, LayoutCommand, PanelId, Splitter, UiCommand, WindowShape},
+    command::{InspectorTab, LayoutCommand, PanelId, Splitter, UiCommand},
     platform::route::Mode,
 };
 use ui_host::{
     active_shell::active_shell_name,
     effect::{
-        AppEffect, ClusterEffect, Effect, GuideAction, Owner, PromptEffect, StoreEffect,
-        WorkbenchEffect,
+        AppEffect, ClusterEffect, Effect, GuideAction, Owner, PlaygroundEffect, PromptEffect,
+        StoreEffect,
     },
     host::{GuideControls, Ownership, Session},
 };
@@ -24,7 +24,7 @@ use super::user::User;
 /// Opens a paused Workbench. It counts as rendered until the second value is dropped.
 fn workbench() -> (User, Rc<Ownership>) {
     let user = User::in_paused_workbench();
-    let ownership = user.claim(Owner::Workbench);
+    let ownership = user.claim(Owner::Playground);
     (user, ownership)
 }
 
@@ -66,7 +66,7 @@ fn command_for_a_component_applies_only_while_that_is_shown() {
         (UiCommand::ShowCompileErrors, Effect::MarkCompileErrors),
         (
             UiCommand::ShowShortcuts,
-            Effect::Workbench(WorkbenchEffect::ToggleShortcutsDialog),
+            Effect::Playground(PlaygroundEffect::ToggleShortcutsDialog),
         ),
         (
             UiCommand::CutLinks,
@@ -141,9 +141,9 @@ fn guide_commands_apply_only_if_the_screen_has_a_callback_for_them() {
 }
 
 #[test]
-fn workbench_shortcuts_do_not_apply_elsewhere() {
-    // An embedded app that shows only pictures has the Workbench's mode too.
-    for user in [User::in_playground(), User::open(Mode::Workbench)] {
+fn playground_shortcuts_do_not_apply_elsewhere() {
+    // An embedded app that shows only pictures has no playground, whatever its mode.
+    for user in [User::open(Mode::Learn), User::open(Mode::Workbench)] {
         for command in [
             UiCommand::TogglePlayback,
             UiCommand::StepForward,
@@ -151,7 +151,7 @@ fn workbench_shortcuts_do_not_apply_elsewhere() {
             UiCommand::JumpToNext(Landmark::Commit),
             UiCommand::JumpToPrevious(Landmark::Commit),
             UiCommand::SelectTabAt(0),
-            UiCommand::TOGGLE_LESSON,
+            UiCommand::OpenLessons,
         ] {
             assert_eq!(user.handle(command.clone()), None, "{command:?}");
         }
@@ -159,72 +159,50 @@ fn workbench_shortcuts_do_not_apply_elsewhere() {
 }
 
 #[test]
-fn layout_change_is_shown_at_once_and_saved_unless_the_url_asked_for_it() {
-    let (user, _workbench) = workbench();
-    let shown = || Effect::Workbench(WorkbenchEffect::ShowPanels(user.ui().workbench()));
-    let effects = effects_of(&user, LayoutCommand::TapPanel(PanelId::Cluster));
-    let saved = WorkbenchEffect::SavePanels(user.ui().workbench().panels);
-    assert_eq!(effects, [Effect::Workbench(saved), shown()]);
-    let effects = effects_of(&user, LayoutCommand::ShowView("leases".to_owned()));
-    assert_eq!(effects, [shown()]);
-    assert!(user.try_dispatch(LayoutCommand::Unmaximize.into()));
-    assert!(!user.try_dispatch(LayoutCommand::Unmaximize.into()));
-}
-
-#[test]
-fn moved_and_reset_edges_are_saved() {
-    let (user, _workbench) = workbench();
-    let saved = || Effect::App(AppEffect::SaveEdges(user.ui().edges().clone()));
-    let moved = UiCommand::MoveEdge(Splitter::Side, WindowShape::Wide, Some(400));
-    assert_eq!(effects_of(&user, moved), [saved()]);
-    assert_eq!(effects_of(&user, LayoutCommand::Reset), [saved()]);
+fn moved_edges_are_saved() {
+    let user = User::in_playground();
+    let effects = effects_of(&user, UiCommand::MoveEdge(Splitter::Store, Some(400)));
+    assert_eq!(
+        effects,
+        [Effect::App(AppEffect::SaveEdges(user.ui().edges().clone()))]
+    );
 }
 
 #[test]
 fn focusing_the_prompt_first_reveals_the_console() {
-    let focus = Effect::App(AppEffect::FocusPrompt);
-    let (user, _workbench) = workbench();
-    user.dispatch(LayoutCommand::TapPanel(PanelId::Cluster));
-    assert!(!user.ui().workbench().shows(PanelId::Terminal));
+    let user = User::in_playground();
+    user.dispatch(LayoutCommand::ToggleMaximized(PanelId::Cluster));
     assert_eq!(
-        effects_of(&user, UiCommand::FocusPrompt).last(),
-        Some(&focus)
+        effects_of(&user, UiCommand::FocusPrompt),
+        [Effect::App(AppEffect::FocusPrompt)]
     );
-    assert!(user.ui().workbench().shows(PanelId::Terminal));
-    assert_eq!(
-        effects_of(&User::in_playground(), UiCommand::FocusPrompt),
-        [focus]
-    );
+    assert_eq!(user.ui().layout().maximized, None);
 }
 
 #[test]
 fn digit_selects_and_focuses_one_of_the_available_tabs() {
     let (user, _workbench) = workbench();
-    let focus = Effect::Workbench(WorkbenchEffect::FocusTab(InspectorTab::Leases));
+    let focus = Effect::Playground(PlaygroundEffect::FocusTab(InspectorTab::Leases));
     assert_eq!(
         effects_of(&user, UiCommand::SelectTabAt(1)).last(),
         Some(&focus)
     );
-    assert_eq!(user.ui().workbench().tab, Some(InspectorTab::Leases));
+    assert_eq!(user.ui().layout().tab, Some(InspectorTab::Leases));
+    assert_eq!(
+        effects_of(&user, UiCommand::SelectTabAt(7)),
+        [Effect::Playground(PlaygroundEffect::OpenEditor)]
+    );
     assert_eq!(user.handle(UiCommand::SelectTabAt(8)), None);
 }
 
 #[test]
-fn go_program_opens_in_the_editor_of_the_current_view() {
+fn go_program_opens_in_the_playground() {
     let source = || "package main".to_owned();
     let effects = effects_of(&User::open(Mode::Learn), UiCommand::OpenGoProgram(source()));
     assert_eq!(
         effects,
         [Effect::App(AppEffect::OpenInPlayground(source()))]
     );
-
-    let (user, _workbench) = workbench();
-    let effects = effects_of(&user, UiCommand::OpenGoProgram(source()));
-    assert_eq!(
-        effects[0],
-        Effect::Workbench(WorkbenchEffect::ImportProgram(source()))
-    );
-    assert_eq!(user.ui().workbench().tab, Some(InspectorTab::Program));
 }
 
 #[test]

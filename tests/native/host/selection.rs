@@ -2,7 +2,10 @@
 
 use etcdscope::units::Micros;
 use playground_logic::Subject;
-use ui_base::{command::UiCommand, platform::route::Mode};
+use ui_base::{
+    command::{InspectorTab, LayoutCommand, UiCommand},
+    platform::route::Mode,
+};
 
 use super::user::User;
 
@@ -14,8 +17,9 @@ fn details(user: &User) -> String {
 }
 
 #[test]
-fn workbench_shows_the_latest_key_until_another_is_selected() {
+fn revisions_tab_shows_the_latest_key_until_another_is_selected() {
     let user = User::open(Mode::Workbench);
+    user.dispatch(LayoutCommand::SelectTab(InspectorTab::Revisions));
     user.enter("etcdctl put first 1; etcdctl put second 2");
     assert!(details(&user).contains("second"));
 

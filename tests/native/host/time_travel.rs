@@ -38,8 +38,9 @@ fn fault_from_a_menu_forks_only_once_the_user_agrees() {
     let user = rewind_to("1.9s");
     user.run_line("sim kill infra3");
     assert!(user.is_in_past());
-    let status = user.screen().by_test_id("status");
-    status.assert_contains("Fork here and run: sim kill infra3");
+    user.screen()
+        .first(".console__question")
+        .assert_contains("sim kill infra3");
 
     user.fork_and_run_deferred();
     assert!(!user.is_in_past());

@@ -1,17 +1,14 @@
-//! The playground's layout, the dragged edges, and where layout commands apply.
+//! The playground's layout and the dragged edges.
 
 use etcdscope::{
     session::Session,
     units::{Index, Term},
 };
 use playground_logic::Subject;
-use ui_base::{
-    command::{
-        EdgePositions, LayoutCommand, PanelId, PhonePicture, Splitter, UiCommand, WindowShape,
-    },
-    platform::route::Mode,
+use ui_base::command::{
+    EdgePositions, InspectorTab, LayoutCommand, PanelId, PhonePicture, SidePanel, Splitter,
+    UiCommand,
 };
-use ui_host::effect::Owner;
 
 use super::host_after;
 
@@ -49,7 +46,7 @@ fn chosen_picture_overrides_the_suggested_one_until_it_is_withdrawn() {
         (UiCommand::ChoosePicture(None), Cluster),
     ] {
         host.dispatch(command.clone());
-        assert_eq!(host.ui().playground().picture(), expected, "{command:?}");
+        assert_eq!(host.ui().layout().picture(), expected, "{command:?}");
     }
 }
 
@@ -64,37 +61,55 @@ fn each_session_keeps_whether_its_go_editor_is_open() {
 }
 
 #[test]
-fn layout_commands_apply_only_in_the_workbench() {
+fn every_released_view_names_the_panel_that_it_needs() {
+    for (view, panel, tab) in [
+        ("cluster", PanelId::Cluster, None),
+        ("log", PanelId::Log, None),
+        ("terminal", PanelId::Terminal, None),
+        ("program", PanelId::Editor, None),
+        ("time", PanelId::Details, Some(InspectorTab::Timeline)),
+        ("redis", PanelId::Details, Some(InspectorTab::Redis)),
+    ] {
+        let host = host_after(&[]);
+        host.dispatch(LayoutCommand::ShowView(view.to_owned()));
+        let layout = host.ui().layout();
+        assert_eq!((layout.maximized, layout.tab), (Some(panel), tab), "{view}");
+    }
+}
+
+#[test]
+fn asking_for_the_heap_removes_what_would_cover_it() {
     let host = host_after(&[]);
-    let tap = || host.try_dispatch(LayoutCommand::TapPanel(PanelId::Cluster).into());
-    assert!(!tap(), "the Workbench is not rendered yet");
-    let _workbench = host.claim(Owner::Workbench);
-    host.dispatch(UiCommand::SetMode(Mode::Learn));
-    assert!(!tap());
-    host.dispatch(UiCommand::SetMode(Mode::Workbench));
-    assert!(tap());
+    host.dispatch(UiCommand::Select(Some(Subject::Member(1))));
+    host.dispatch(LayoutCommand::SelectTab(InspectorTab::Storage));
+    host.dispatch(LayoutCommand::ToggleMaximized(PanelId::Details));
+    host.dispatch(LayoutCommand::ShowSide(SidePanel::Heap));
+    let ui = host.ui();
     assert_eq!(
-        host.ui().workbench().maximized_panel(),
-        Some(PanelId::Cluster)
+        (ui.details(), ui.layout().tab, ui.layout().maximized),
+        (None, None, None)
+    );
+    assert_eq!(
+        ui.playground_layout_name(false),
+        "playground cluster details"
     );
 }
 
 #[test]
-fn moved_edges_join_the_stored_ones_and_are_reset_with_the_layout() {
+fn moved_edges_join_the_stored_ones() {
     let host = host_after(&[]);
-    let _workbench = host.claim(Owner::Workbench);
-    let stored = EdgePositions::from_storage_string("--wide-side=420 damaged --low-axis=300");
+    let stored = EdgePositions::from_storage_string(
+        "--playground-editor=420 damaged --playground-store=300",
+    );
     for command in [
         UiCommand::SetEdges(stored),
-        UiCommand::MoveEdge(Splitter::Console, WindowShape::Low, Some(400)),
-        UiCommand::MoveEdge(Splitter::Axis, WindowShape::Low, None),
+        UiCommand::MoveEdge(Splitter::Console, Some(400)),
+        UiCommand::MoveEdge(Splitter::Store, None),
     ] {
         assert!(host.try_dispatch(command));
     }
     assert_eq!(
         host.ui().edges().to_storage_string(),
-        "--playground-console=400 --wide-side=420"
+        "--playground-console=400 --playground-editor=420"
     );
-    host.dispatch(LayoutCommand::Reset);
-    assert_eq!(host.ui().edges().to_storage_string(), "");
 }

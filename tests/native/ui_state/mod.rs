@@ -1,7 +1,6 @@
 //! Tests of the web app's mode, selection and layout, and of what a change renders again.
 
 mod layout;
-mod panels;
 mod rendering;
 mod selection;
 mod shortcuts;

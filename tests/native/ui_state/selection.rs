@@ -5,10 +5,7 @@ use etcdscope::{
     units::{Index, Revision, Term},
 };
 use playground_logic::Subject;
-use ui_base::{
-    command::{UiCommand, UiState},
-    platform::route::Mode,
-};
+use ui_base::command::{InspectorTab, LayoutCommand, UiCommand, UiState};
 use ui_host::follow::SharedSelection;
 
 use super::host_after;
@@ -52,8 +49,9 @@ fn back_and_forward_navigate_the_selection_history() {
 }
 
 #[test]
-fn key_and_its_log_entry_lead_to_each_other_only_in_the_workbench() {
+fn key_and_its_log_entry_lead_to_each_other_only_in_the_details() {
     let host = host_after(&["put a 1", "put a 2"]);
+    host.dispatch(LayoutCommand::SelectTab(InspectorTab::Revisions));
     let select = |subject: &Subject| {
         host.dispatch(UiCommand::Select(Some(subject.clone())));
         SharedSelection::default().updated(&host)
@@ -68,7 +66,7 @@ fn key_and_its_log_entry_lead_to_each_other_only_in_the_workbench() {
     let entry = Subject::Entry(index, term);
     assert_eq!(select(&entry).subject, Some(key.clone()));
 
-    host.dispatch(UiCommand::SetMode(Mode::Learn));
+    host.dispatch(LayoutCommand::CloseDetails);
     assert_eq!(select(&entry).subject, None);
     assert_eq!(select(&key).traced, None);
 }
@@ -76,6 +74,7 @@ fn key_and_its_log_entry_lead_to_each_other_only_in_the_workbench() {
 #[test]
 fn change_is_that_of_the_selected_key_or_the_first_of_the_selected_request() {
     let host = host_after(&["put a 1", "put b 1", "del '' --prefix"]);
+    host.dispatch(LayoutCommand::SelectTab(InspectorTab::Revisions));
     let select = |subject: Subject| {
         host.dispatch(UiCommand::Select(Some(subject)));
         SharedSelection::default().updated(&host)

@@ -1,4 +1,4 @@
-//! The tabs of the Learn view, and the session that each of them shows.
+//! The tabs in the header, and the session that each of them shows.
 
 use std::sync::Arc;
 
@@ -6,7 +6,7 @@ use crate::presentation;
 use article::ArticleChecker;
 use lesson::{Lesson, TOUR, parse};
 use session::play::{CUSTOM_LESSON_FILE, LessonSource};
-use ui_base::platform::route::{Route, Screen};
+use ui_base::platform::route::{Mode, Route, Screen};
 use ui_host::host::{Host, PlaybackClock, Session, SessionOrigin, initial_session};
 
 /// The key under which the selected tab is saved with the session.
@@ -93,6 +93,10 @@ impl Tab {
             Self::Playground if !is_staged => leave_lesson(host),
             _ => {}
         }
+        host.set_mode(match self {
+            Self::Playground => host.playground_mode(),
+            _ => Mode::Learn,
+        });
         host.set_panel_state(TAB_STATE_KEY, self.as_str().to_owned());
         host.set_page(None);
     }
@@ -164,7 +168,7 @@ pub(crate) fn open_tour_at(host: &Host, stage: usize) {
 }
 
 /// Whether a session belongs to a lesson, a challenge or an article, rather than to the user.
-fn is_lesson_session(session: &Session) -> bool {
+pub fn is_lesson_session(session: &Session) -> bool {
     session.is_guided() || ArticleChecker::article_text_of(session).is_some()
 }
 

@@ -4,19 +4,19 @@
 //! time. An effect whose owner is not on the screen is dropped.
 
 use playground_logic::Command;
-use ui_base::command::{EdgePositions, InspectorTab, Layout, PanelLayout};
+use ui_base::command::{EdgePositions, InspectorTab};
 
 /// The components that perform effects. Each calls [`crate::host::use_effect_owner`], except the guide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Owner {
     /// The root component.
     App,
-    Workbench,
+    Playground,
     Console,
     Prompt,
     /// The store diagram of the user's session.
     Store,
-    /// The Workbench's cluster diagram.
+    /// The playground's cluster diagram.
     Cluster,
     GoEditor,
     /// The explanation that the user has opened.
@@ -32,7 +32,7 @@ impl Owner {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Effect {
     App(AppEffect),
-    Workbench(WorkbenchEffect),
+    Playground(PlaygroundEffect),
     /// Has the console show one shell alone, or all of them.
     FilterConsole(Option<String>),
     Prompt(PromptEffect),
@@ -48,7 +48,7 @@ impl Effect {
     pub const fn owner(&self) -> Owner {
         match self {
             Self::App(_) => Owner::App,
-            Self::Workbench(_) => Owner::Workbench,
+            Self::Playground(_) => Owner::Playground,
             Self::FilterConsole(_) => Owner::Console,
             Self::Prompt(_) => Owner::Prompt,
             Self::Store(_) => Owner::Store,
@@ -70,13 +70,10 @@ pub enum AppEffect {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum WorkbenchEffect {
-    /// Shows and hides the panels without waiting for a render.
-    ShowPanels(Layout),
-    SavePanels(PanelLayout),
+pub enum PlaygroundEffect {
     FocusTab(InspectorTab),
-    /// Adds this source code to the Program tab.
-    ImportProgram(String),
+    OpenEditor,
+    OpenLessons,
     ToggleShortcutsDialog,
 }
 

@@ -10,12 +10,12 @@ use yew::prelude::*;
 use crate::host::{Host, Session, use_host_value};
 pub use playground_logic::Subject;
 pub use session::view::RequestTrace;
-use ui_base::{command::UiCommand, platform::route::Mode};
+use ui_base::command::UiCommand;
 
 /// The selected subject and member that all panels share, with the callbacks that change them.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SharedSelection {
-    /// What the inspector shows. In the Workbench, a command or a log entry stands for the first key
+    /// What the inspector shows. In the details, a command or a log entry stands for the first key
     /// that it changed.
     pub subject: Option<Subject>,
     /// The step of `trace` that is selected. A key names the revision of its selected change.
@@ -41,15 +41,16 @@ impl SharedSelection {
     /// Returns the host's selection, with the callbacks of `self`.
     #[must_use]
     pub fn updated(&self, host: &Host) -> Self {
-        let (ui, is_workbench) = (host.ui(), host.mode() == Mode::Workbench);
+        let ui = host.ui();
+        let has_details = ui.layout().tab.is_some();
         let selection = ui.selection();
         let default_member = || host.read(Session::best_informed_member);
         let member = selection.member.unwrap_or_else(default_member);
         let change_of = |subject: &Subject| host.read(|session| subject.change(session, member));
         let step_of = |subject: &Subject| match subject {
             _ if subject.is_request() => Some(subject.clone()),
-            // Only the Workbench has panels that trace a key or a lease.
-            _ if !is_workbench => None,
+            // Only the details trace a key or a lease.
+            _ if !has_details => None,
             Subject::Lease(_) => Some(subject.clone()),
             _ => change_of(subject).map(Subject::of_change),
         };
@@ -57,7 +58,7 @@ impl SharedSelection {
         let target = Subject::trace_target(traced.as_ref());
         let trace = host.read(|session| session.request_trace(&target));
         let first_change = trace.changes.first().cloned();
-        let changed_key = first_change.clone().filter(|_| is_workbench);
+        let changed_key = first_change.clone().filter(|_| has_details);
         Self {
             subject: ui
                 .details()

@@ -27,6 +27,23 @@ pub fn describe(kind: &JobKind, words: &Strings) -> String {
     }
 }
 
+/// Returns the first key of the lease that a job renews, unless a lesson calls that lease by its label.
+fn renewed_key(host: &Host, job: &Job) -> Option<String> {
+    let is_named = matches!(job.kind, JobKind::Renewing { .. }) && !host.read(Session::is_guided);
+    let lease = job
+        .leases
+        .first()
+        .filter(|_| is_named && host.staged_player().is_none() && !host.is_display_only())?;
+    host.read(|session| {
+        let state = session
+            .world()
+            .node(session.best_informed_member())?
+            .state();
+        let key = state.lessor.get(*lease)?.keys.iter().next()?;
+        Some(elide_middle(&escape_key(key), KEY_COLUMNS_MAX))
+    })
+}
+
 /// Returns the jobs with their names. Jobs that do the same are numbered. Only the playground treats an
 /// ordinary command as a job because it is slow.
 pub fn named_jobs(host: &Host, words: &Strings) -> Vec<(Job, String)> {
@@ -37,7 +54,11 @@ pub fn named_jobs(host: &Host, words: &Strings) -> Vec<(Job, String)> {
             || host.read(|session| session.was_shell_left(&job.shell))
     };
     let name = |job: Job| {
-        let name = match (describe(&job.kind, words), job.number) {
+        let by_key = renewed_key(host, &job).map(|key| (words.labels.renewing_key)(&key));
+        let name = match (
+            by_key.unwrap_or_else(|| describe(&job.kind, words)),
+            job.number,
+        ) {
             (name, 1) => name,
             (name, number) => format!("{name} ({number})"),
         };

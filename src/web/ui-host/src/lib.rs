@@ -43,7 +43,7 @@ pub use host::active_shell;
 use follow::SharedSelection;
 use host::Host;
 use ui_base::{
-    command::{LayoutCommand, PanelId},
+    command::{LayoutCommand, PanelId, SidePanel},
     components::IconButton,
     drawing::icon::Glyph,
     i18n::Strings,
@@ -91,8 +91,19 @@ pub fn render_live(pane: &PanelProps, render: impl Fn(PanelProps) -> Html + 'sta
     html! { <Live pane={pane.clone()} {render} /> }
 }
 
-/// Renders the button in the head of a Workbench panel that maximizes the panel.
+/// Renders the button in the head of a panel that maximizes it, or shows all panels again.
 pub fn render_maximize_button(pane: &PanelProps, panel: PanelId, name: &str) -> Html {
-    let tap = LayoutCommand::TapPanel(panel);
-    html! { <IconButton icon={Glyph::Expand} act="maximize" label={(pane.words.app.enlarge)(name)} onclick={pane.host.on_click(tap)} /> }
+    let (icon, label) = match pane.host.ui().layout().maximized == Some(panel) {
+        true => (Glyph::Shrink, pane.words.app.show_all.to_owned()),
+        false => (Glyph::Expand, (pane.words.app.enlarge)(name)),
+    };
+    html! { <IconButton {icon} act="maximize" {label} onclick={pane.host.on_click(LayoutCommand::ToggleMaximized(panel))} /> }
+}
+
+/// Renders the button that closes the panel beside the cluster.
+pub fn render_close_side_button(pane: &PanelProps, name: &str) -> Html {
+    let close = pane
+        .host
+        .on_click(LayoutCommand::ShowSide(SidePanel::Closed));
+    html! { <IconButton icon={Glyph::Cross} act="close-side" label={(pane.words.app.hide)(name)} onclick={close} /> }
 }

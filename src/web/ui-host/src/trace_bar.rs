@@ -11,7 +11,7 @@ use crate::{
 };
 use session::view::RecordKind;
 use ui_base::{
-    command::{InspectorTab, LayoutCommand, PanelId, UiCommand},
+    command::{InspectorTab, LayoutCommand, SidePanel, UiCommand},
     components::IconButton,
     drawing::{
         formatting::{format_seconds, short_command_label},
@@ -116,7 +116,8 @@ pub fn reveal_in_panel(host: &Host, target: &Subject) {
         Subject::Entry(index, term) => {
             let (index, term) = (index.0, term.0);
             let entry = format!("[data-index=\"{index}\"][data-of=\"{term}\"]");
-            host.dispatch(LayoutCommand::RevealPanel(PanelId::Log));
+            host.dispatch(LayoutCommand::ShowMessages(true));
+            host.dispatch(LayoutCommand::ShowSide(SidePanel::Logs));
             browser::reveal_when_rendered(format!(".log {entry}"));
         }
         Subject::Key { .. } => {
@@ -225,7 +226,7 @@ fn render_trace(pane: &PanelProps, target: &Subject, name: &str) -> Html {
 }
 
 /// Renders the breadcrumb bar and its screen reader announcement. The bar appears below the
-/// terminal when the inspector is hidden.
+/// console while the details are closed.
 pub fn trace_bar(pane: &PanelProps) -> Html {
     let (follow, trace) = (&pane.follow, &pane.follow.trace);
     let parts = follow.traced.as_ref().map(|target| {

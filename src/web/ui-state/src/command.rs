@@ -6,9 +6,8 @@ use session::view::Landmark;
 use crate::{
     edges::EdgePositions,
     explanation::ExplanationPath,
-    panels::{PanelLayout, WindowShape},
-    playground::PhonePicture,
-    targets::{InspectorTab, Mode, PanelId, Splitter},
+    layout::{LayoutCommand, PhonePicture},
+    targets::{Mode, Splitter},
 };
 
 /// Send one with `Host::dispatch`.
@@ -41,13 +40,13 @@ pub enum UiCommand {
     /// Chooses the picture that a phone shows. `None` returns to the suggested one.
     ChoosePicture(Option<PhonePicture>),
     /// Sets a panel's size in thousandths of its container. `None` restores the default.
-    MoveEdge(Splitter, WindowShape, Option<u32>),
+    MoveEdge(Splitter, Option<u32>),
     /// Replaces the sizes of all panels.
     SetEdges(EdgePositions),
     Layout(LayoutCommand),
-    /// Selects and focuses the inspector tab with this index.
+    /// Selects and focuses the tab of the details with this index.
     SelectTabAt(usize),
-    /// Makes the prompt type into this shell, which the Workbench then shows alone. `None` shows every
+    /// Makes the prompt type into this shell, which a console with named shells then shows alone. `None` shows every
     /// shell again.
     ShowShell(Option<String>),
     /// Reveals the terminal if it is hidden, and focuses its prompt.
@@ -67,6 +66,7 @@ pub enum UiCommand {
     /// Marks the compile errors in the Go editor.
     ShowCompileErrors,
     ShowShortcuts,
+    OpenLessons,
     TogglePlayback,
     StepForward,
     StepBack,
@@ -86,45 +86,13 @@ pub enum UiCommand {
     PreviousSlide,
 }
 
-/// A change to the Workbench's [`crate::Layout`].
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LayoutCommand {
-    /// Starts from the stored panels, because the Workbench has been opened.
-    Open {
-        panels: PanelLayout,
-        shape: WindowShape,
-    },
-    /// Shows a hidden panel. It replaces the maximized panel, if there is one.
-    ShowPanel(PanelId),
-    /// Shows a hidden panel next to the others.
-    RevealPanel(PanelId),
-    /// Shows, maximizes or restores a panel, as its button in the panel switcher does.
-    TapPanel(PanelId),
-    /// Shows only the panel or tab that a value of the URL parameter `view` names.
-    ShowView(String),
-    ToggleCollapsed(Splitter),
-    /// Opens or closes the log, the lessons or the timeline.
-    TogglePanel(PanelId),
-    /// Opens the lesson panel where it takes no other panel's place.
-    OpenLessons,
-    Unmaximize,
-    Reset,
-    Resize(WindowShape),
-    /// Selects a tab, and reveals the inspector.
-    SelectTab(InspectorTab),
-    /// Selects a tab without revealing the inspector. `None` selects the first.
-    PreselectTab(Option<InspectorTab>),
-    /// Shows the decisions of one member, or of all.
-    ShowDecisions(Option<usize>),
-}
-
 impl From<LayoutCommand> for UiCommand {
     fn from(command: LayoutCommand) -> Self {
         Self::Layout(command)
     }
 }
 
-/// The single-key shortcuts, spelled as in `aria-keyshortcuts`. Digits select inspector tabs.
+/// The single-key shortcuts, spelled as in `aria-keyshortcuts`. Digits select the tabs of the details.
 static SHORTCUTS: &[(&str, UiCommand)] = &[
     ("`", UiCommand::FocusPrompt),
     ("?", UiCommand::ShowShortcuts),
@@ -142,12 +110,10 @@ static SHORTCUTS: &[(&str, UiCommand)] = &[
     ("Shift+F", UiCommand::Fork),
     ("X", UiCommand::CutLinks),
     ("H", UiCommand::Heal),
-    ("S", UiCommand::TOGGLE_LESSON),
+    ("S", UiCommand::OpenLessons),
 ];
 
 impl UiCommand {
-    pub const TOGGLE_LESSON: Self = Self::Layout(LayoutCommand::TogglePanel(PanelId::Lesson));
-
     /// Returns the command of a key that was pressed outside a text field.
     pub fn from_key(key: &str, shift: bool) -> Option<Self> {
         if let Ok(number @ 1..=9) = key.parse::<usize>() {

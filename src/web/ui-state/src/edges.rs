@@ -2,38 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use crate::{panels::WindowShape, targets::Splitter};
-
-impl Splitter {
-    /// Returns the name of the CSS custom property that holds the panel size. In the Workbench, each
-    /// window shape has its own property.
-    pub fn css_property(self, shape: WindowShape) -> String {
-        let scope = match self.is_in_playground() {
-            true => "playground",
-            false => shape.as_str(),
-        };
-        format!("--{scope}-{}", self.css_name())
-    }
-
-    /// Returns whether the splitter is a vertical line in this window shape.
-    pub fn is_vertical(self, shape: WindowShape) -> bool {
-        match self {
-            Self::Lesson | Self::Side | Self::Console | Self::Editor => true,
-            Self::Split => matches!(shape, WindowShape::Pair | WindowShape::Strip),
-            Self::Axis | Self::Store => false,
-        }
-    }
-
-    /// Returns whether the splitter resizes the panel to its left or above it.
-    pub fn resizes_previous_panel(self, shape: WindowShape) -> bool {
-        match self {
-            Self::Lesson | Self::Console | Self::Editor | Self::Store => true,
-            Self::Side | Self::Split => shape.is_spacious(),
-            Self::Axis => false,
-        }
-    }
-}
-
 /// The size of each resized panel in thousandths of its container, by its CSS custom property.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EdgePositions(BTreeMap<String, u32>);

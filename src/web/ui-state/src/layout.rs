@@ -1,81 +1,105 @@
-//! The state of the Workbench's layout, and the pure reducer that changes it.
+//! What the playground shows besides its console, and the pure reducer that changes it.
 
-use crate::{
-    command::LayoutCommand,
-    panels::{PanelLayout, WindowShape},
-    targets::{InspectorTab, PanelId},
-};
+use crate::targets::{InspectorTab, PanelId};
 
-/// The Workbench provides this as a Yew context. The Learn view has none.
+/// A change to the [`Layout`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LayoutCommand {
+    /// Shows only the panel or tab that a value of the URL parameter `view` names.
+    ShowView(String),
+    ToggleMaximized(PanelId),
+    Unmaximize,
+    /// Opens the details on this tab.
+    SelectTab(InspectorTab),
+    CloseDetails,
+    ShowSide(SidePanel),
+    ShowMessages(bool),
+    /// Shows the decisions of one member, or of all.
+    ShowDecisions(Option<usize>),
+}
+
+/// One of the two pictures, of which a phone has room for one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum PhonePicture {
+    #[default]
+    Store,
+    Cluster,
+}
+
+impl PhonePicture {
+    pub const ALL: [Self; 2] = [Self::Store, Self::Cluster];
+
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Store => "store",
+            Self::Cluster => "cluster",
+        }
+    }
+}
+
+/// What stands beside the cluster while nothing is selected.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SidePanel {
+    Logs,
+    Heap,
+    Closed,
+}
+
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Layout {
-    pub panels: PanelLayout,
-    pub shape: WindowShape,
-    /// `None` stands for the first tab.
+    /// The open tab of the details, which take the store's place.
     pub tab: Option<InspectorTab>,
+    /// The user's choice. Without one, the logs are shown where there is room for them.
+    pub side: Option<SidePanel>,
+    /// Whether the cluster shows every message and timer, and the logs every entry.
+    pub shows_messages: bool,
+    /// The panel that covers all others.
+    pub maximized: Option<PanelId>,
     /// The member whose decisions are listed, or `None` for all.
     pub decisions_member: Option<usize>,
+    pub(crate) suggested_picture: PhonePicture,
+    pub(crate) chosen_picture: Option<PhonePicture>,
+    /// Whether a phone shows the output and a picture in place of the open Go editor.
+    pub(crate) shows_result: bool,
 }
 
 impl Layout {
-    pub fn shows(self, panel: PanelId) -> bool {
-        self.panels.visible_panels(self.shape).contains(&panel)
-    }
-
-    pub fn maximized_panel(self) -> Option<PanelId> {
-        self.panels.selected.filter(|_| self.panels.is_maximized)
+    /// Returns the picture that a phone shows.
+    pub fn picture(self) -> PhonePicture {
+        self.chosen_picture.unwrap_or(self.suggested_picture)
     }
 
     #[must_use]
     pub fn reduce(mut self, command: &LayoutCommand) -> Self {
-        let panels = self.panels;
         match *command {
-            LayoutCommand::Open { panels, shape } => {
-                self = Self {
-                    panels,
-                    shape,
-                    ..Self::default()
-                }
-            }
-            LayoutCommand::ShowPanel(panel) | LayoutCommand::RevealPanel(panel)
-                if self.shows(panel) => {}
-            LayoutCommand::ShowPanel(panel) | LayoutCommand::TapPanel(panel) => {
-                self.panels = panels.after_tap(panel, self.shape);
-            }
-            LayoutCommand::RevealPanel(panel) => self.panels = panels.with_panel_shown(panel),
             LayoutCommand::ShowView(ref view) => {
-                let panel = PanelId::ALL
-                    .into_iter()
-                    .find(|panel| panel.as_str() == view);
-                self.panels = PanelLayout {
-                    selected: panel.or(Some(PanelId::Inspector)),
-                    is_maximized: true,
-                    ..PanelLayout::default()
-                };
-                self.tab = InspectorTab::from_view(view).or(self.tab);
-            }
-            LayoutCommand::TogglePanel(panel) => self.panels = panels.toggle(panel, self.shape),
-            LayoutCommand::ToggleCollapsed(splitter) => {
-                self.panels = panels.toggle_collapsed(splitter, self.shape);
-            }
-            LayoutCommand::OpenLessons => self.panels.is_lesson_open = true,
-            LayoutCommand::Unmaximize => {
-                if let Some(panel) = self.maximized_panel() {
-                    self.panels = panels.after_tap(panel, self.shape);
+                let tab = InspectorTab::from_view(view);
+                self.maximized = PanelId::from_view(view);
+                self.tab = tab.or(self.tab);
+                if matches!(self.maximized, Some(PanelId::Cluster | PanelId::Log)) {
+                    (self.side, self.shows_messages) = (None, true);
                 }
             }
-            LayoutCommand::Reset => {
-                self.panels = PanelLayout {
-                    is_lesson_open: panels.is_lesson_open,
-                    ..PanelLayout::default()
-                }
+            LayoutCommand::ToggleMaximized(panel) => {
+                self.maximized = Some(panel).filter(|_| self.maximized != Some(panel));
             }
-            LayoutCommand::Resize(shape) => self.shape = shape,
+            LayoutCommand::Unmaximize => self.maximized = None,
             LayoutCommand::SelectTab(tab) => {
                 self.tab = Some(tab);
-                return self.reduce(&LayoutCommand::RevealPanel(PanelId::Inspector));
+                self.maximized.take_if(|panel| *panel != PanelId::Details);
             }
-            LayoutCommand::PreselectTab(tab) => self.tab = tab,
+            LayoutCommand::CloseDetails => {
+                self.tab = None;
+                self.maximized.take_if(|panel| *panel == PanelId::Details);
+            }
+            LayoutCommand::ShowSide(side) => {
+                self.side = Some(side);
+                self.maximized.take_if(|panel| *panel != PanelId::Cluster);
+                if side != SidePanel::Closed {
+                    (self.tab, self.chosen_picture) = (None, Some(PhonePicture::Cluster));
+                }
+            }
+            LayoutCommand::ShowMessages(is_shown) => self.shows_messages = is_shown,
             LayoutCommand::ShowDecisions(member) => {
                 self.decisions_member = member;
                 return self.reduce(&LayoutCommand::SelectTab(InspectorTab::Decisions));

@@ -3,22 +3,18 @@
 use playground_logic::Subject;
 
 use crate::{
-    command::LayoutCommand,
     edges::EdgePositions,
     explanation::ExplanationPath,
-    layout::Layout,
-    panels::WindowShape,
-    playground::{PhonePicture, PlaygroundLayout},
+    layout::{Layout, LayoutCommand, PhonePicture, SidePanel},
     selection::Selection,
-    targets::{Mode, Splitter},
+    targets::{InspectorTab, Mode, Splitter},
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct UiState {
     mode: Mode,
     selection: Selection,
-    workbench: Layout,
-    playground: PlaygroundLayout,
+    layout: Layout,
     edges: EdgePositions,
     explanation: Option<ExplanationPath>,
     /// What was open when the user changed a command, and is open again after the comparison.
@@ -36,12 +32,8 @@ impl UiState {
         &self.selection
     }
 
-    pub fn workbench(&self) -> Layout {
-        self.workbench
-    }
-
-    pub fn playground(&self) -> PlaygroundLayout {
-        self.playground
+    pub fn layout(&self) -> Layout {
+        self.layout
     }
 
     pub fn edges(&self) -> &EdgePositions {
@@ -63,15 +55,26 @@ impl UiState {
             .filter(|subject| !subject.is_request())
     }
 
+    /// Whether the user has asked for what stands beside the cluster, so that a phone shows it too.
+    fn has_chosen_side(&self) -> bool {
+        let is_chosen = self
+            .layout
+            .side
+            .is_some_and(|side| side != SidePanel::Closed);
+        self.layout.tab.is_none() && (is_chosen || self.details().is_some())
+    }
+
     /// Returns the playground's `data-layout`: space-separated keywords, by which its style sheets
     /// place the panels.
     pub fn playground_layout_name(&self, is_editor_open: bool) -> String {
         let keywords = [
             Some("playground"),
-            Some(self.playground.picture().as_str()),
+            Some(self.layout.picture().as_str()),
             is_editor_open.then_some("editor"),
-            (is_editor_open && self.playground.shows_result).then_some("result"),
-            self.details().map(|_| "details"),
+            (is_editor_open && self.layout.shows_result).then_some("result"),
+            self.layout.tab.map(|_| "tab"),
+            (self.layout.tab == Some(InspectorTab::Timeline)).then_some("timeline"),
+            self.has_chosen_side().then_some("details"),
             self.explanation().map(|_| "why"),
         ];
         keywords.into_iter().flatten().collect::<Vec<_>>().join(" ")
@@ -84,7 +87,11 @@ impl UiState {
     /// Drops the choices that mean nothing in another session.
     pub fn leave_session(&mut self) {
         self.selection = Selection::default();
-        self.playground.chosen_picture = None;
+        (
+            self.layout.chosen_picture,
+            self.layout.tab,
+            self.layout.maximized,
+        ) = (None, None, None);
         self.explanation = None;
     }
 
@@ -124,29 +131,38 @@ impl UiState {
     }
 
     pub fn show_program_result(&mut self, is_shown: bool) {
-        self.playground.shows_result = is_shown;
+        self.layout.shows_result = is_shown;
     }
 
     pub fn suggest_picture(&mut self, picture: PhonePicture) {
-        self.playground.suggested_picture = picture;
+        self.layout.suggested_picture = picture;
     }
 
     pub fn choose_picture(&mut self, picture: Option<PhonePicture>) {
-        self.playground.chosen_picture = picture;
+        self.layout.tab.take_if(|_| picture.is_some());
+        self.layout.chosen_picture = picture;
     }
 
-    pub fn move_edge(&mut self, splitter: Splitter, shape: WindowShape, size: Option<u32>) {
-        self.edges.set(splitter.css_property(shape), size);
+    pub fn move_edge(&mut self, splitter: Splitter, size: Option<u32>) {
+        self.edges.set(splitter.css_property(), size);
     }
 
     pub fn set_edges(&mut self, edges: EdgePositions) {
         self.edges = edges;
     }
 
+    /// What the user asks for must not stay hidden behind an explanation or a selection.
     pub fn change_layout(&mut self, command: &LayoutCommand) {
-        self.workbench = self.workbench.reduce(command);
-        if *command == LayoutCommand::Reset {
-            self.edges = EdgePositions::default();
+        self.layout = self.layout.reduce(command);
+        match command {
+            LayoutCommand::ShowSide(SidePanel::Logs | SidePanel::Heap) => {
+                if self.details().is_some() {
+                    self.selection.select(None);
+                }
+                self.explanation = None;
+            }
+            LayoutCommand::SelectTab(_) => self.explanation = None,
+            _ => {}
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The parts of the app that a command can name.
 
-/// The two views of a session.
+/// How the shells and the clock behave. With `Workbench`, which links, iframes and the server use, the playground
+/// has named shells that start on one endpoint, and a clock that does not wait for the user.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Mode {
     Learn,
@@ -25,56 +26,39 @@ impl Mode {
     }
 }
 
-/// Identifies a Workbench panel that can be shown on its own.
+/// A panel of the playground that can be shown alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PanelId {
-    /// The diagram of the cluster's members, with their logs if there is space.
+    /// The cluster picture, with the logs beside it.
     Cluster,
-    /// The replicated Raft log.
     Log,
     Terminal,
-    Inspector,
-    Lesson,
-    Timeline,
+    Details,
+    Editor,
 }
 
 impl PanelId {
-    /// All panels, in page order.
-    pub const ALL: [Self; 6] = [
-        Self::Cluster,
-        Self::Log,
-        Self::Terminal,
-        Self::Inspector,
-        Self::Lesson,
-        Self::Timeline,
-    ];
-
-    /// Returns the name of the panel as used in HTML attributes and CSS.
-    #[must_use]
-    pub fn as_str(self) -> &'static str {
+    /// Returns the value of `data-maximized`.
+    pub const fn as_str(self) -> &'static str {
         match self {
             Self::Cluster => "cluster",
             Self::Log => "log",
             Self::Terminal => "terminal",
-            Self::Inspector => "inspector",
-            // External links, pages and tests depend on this name, including in `data-*` attributes
-            // and test IDs. The Redis comparison is called `sides` for the same reason.
-            Self::Lesson => "story",
-            Self::Timeline => "time",
+            Self::Details => "details",
+            Self::Editor => "program",
         }
+    }
+
+    /// Returns the panel that a value of the URL parameter `view` needs.
+    pub fn from_view(view: &str) -> Option<Self> {
+        let mut named = [Self::Cluster, Self::Log, Self::Terminal, Self::Editor].into_iter();
+        let tab = InspectorTab::from_view(view).map(|_| Self::Details);
+        tab.or_else(|| named.find(|panel| panel.as_str() == view))
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Splitter {
-    /// The splitter to the right of the lesson panel.
-    Lesson,
-    /// The splitter between the cluster and the column with the terminal and the inspector.
-    Side,
-    /// The splitter between the terminal and the inspector.
-    Split,
-    /// The splitter above the time axis.
-    Axis,
     /// The splitter between the playground's console and its pictures.
     Console,
     /// The same splitter while the Go editor is open, which has its own width.
@@ -84,31 +68,19 @@ pub enum Splitter {
 }
 
 impl Splitter {
-    pub const ALL: [Self; 7] = [
-        Self::Lesson,
-        Self::Side,
-        Self::Split,
-        Self::Axis,
-        Self::Console,
-        Self::Editor,
-        Self::Store,
-    ];
+    pub const ALL: [Self; 3] = [Self::Console, Self::Editor, Self::Store];
 
     pub fn css_name(self) -> &'static str {
         match self {
-            Self::Lesson => "story",
-            Self::Side => "side",
-            Self::Split => "split",
-            Self::Axis => "axis",
             Self::Console => "console",
             Self::Editor => "editor",
             Self::Store => "store",
         }
     }
 
-    /// Whether it belongs to the playground, whose panels can't be collapsed.
-    pub fn is_in_playground(self) -> bool {
-        matches!(self, Self::Console | Self::Editor | Self::Store)
+    /// Returns the name of the CSS custom property that holds the size of the panel before the splitter.
+    pub fn css_property(self) -> String {
+        format!("--playground-{}", self.css_name())
     }
 }
 
@@ -128,14 +100,14 @@ pub enum InspectorTab {
     Checks,
     /// A request in etcdctl, Go, gRPC and curl form, with its response.
     Request,
-    /// The Go editor and debugger.
-    Program,
+    /// The terms, commits, commands, faults and branches along the time axis.
+    Timeline,
     /// The comparison of etcd with Redis. Only available if the simulation includes Redis.
     Redis,
 }
 
 impl InspectorTab {
-    /// The order assigns the digit keys. Redis must stay first, because [`Self::available`] skips it.
+    /// The order assigns the digit keys, except that the last one opens the Go editor. Redis must stay first, because [`Self::available`] skips it.
     pub const ALL: [Self; 9] = [
         Self::Redis,
         Self::Revisions,
@@ -145,7 +117,7 @@ impl InspectorTab {
         Self::Decisions,
         Self::Request,
         Self::Checks,
-        Self::Program,
+        Self::Timeline,
     ];
 
     /// Returns the tabs of a simulation with or without Redis.
@@ -175,7 +147,7 @@ impl InspectorTab {
             Self::Decisions => "tab-decisions",
             Self::Checks => "tab-checks",
             Self::Request => "tab-request",
-            Self::Program => "tab-program",
+            Self::Timeline => "tab-time",
             // Published URLs use this name.
             Self::Redis => "tab-sides",
         }

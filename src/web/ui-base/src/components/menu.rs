@@ -16,8 +16,6 @@ pub struct MenuProps {
     #[prop_or_default]
     pub id: Option<&'static str>,
     pub label: &'static str,
-    #[prop_or_default]
-    pub is_compact: bool,
     pub children: Html,
 }
 
@@ -26,10 +24,32 @@ pub struct MenuProps {
 pub fn Menu(props: &MenuProps) -> Html {
     html! {
         <div class="menu" id={props.id} popover={props.id.map(|_| "auto")} role="menu" aria-label={props.label}
-            data-density={props.is_compact.then_some("compact")}
             onkeydown={|event| _ = handle_menu_key(&event)} onclick={|event| _ = close_after_click(&event)}>
             { props.children.clone() }
         </div>
+    }
+}
+
+/// Stores the position of a menu's button in CSS variables of their common parent. The oldest supported browsers
+/// lack anchor positioning.
+#[expect(clippy::needless_pass_by_value, reason = "it is a click handler")]
+pub fn anchor_menu(event: MouseEvent) {
+    let button =
+        focus::target_element(event.target()).and_then(|target| focus::closest(&target, "button"));
+    let Some(parent) = button.and_then(|button| button.parent_element()) else {
+        return;
+    };
+    let area = parent.get_bounding_client_rect();
+    for (side, position) in [
+        ("left", area.left()),
+        ("right", area.right()),
+        ("bottom", area.bottom()),
+    ] {
+        let style = parent.unchecked_ref::<HtmlElement>().style();
+        drop(style.set_property(
+            &format!("--anchor-{side}"),
+            &format!("{}px", position as i32),
+        ));
     }
 }
 

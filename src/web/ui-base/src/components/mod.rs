@@ -21,7 +21,7 @@ pub use card::{Card, ListRow};
 pub use control::Target;
 pub use dialog::Dialog;
 pub use field::Field;
-pub use menu::{Menu, MenuItem, handle_menu_key};
+pub use menu::{Menu, MenuItem, anchor_menu, handle_menu_key};
 pub use notice::{Notice, Tone};
 pub use page::{Page, section_title};
 pub use panel::{Caption, Panel};

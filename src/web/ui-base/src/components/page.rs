@@ -5,7 +5,7 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Properties)]
 pub struct PageProps {
     pub test_id: &'static str,
-    /// Whether the page is a single column in a panel of the Workbench.
+    /// Whether the page is a single column beside the console.
     #[prop_or_default]
     pub is_in_panel: bool,
     /// The position or progress, above the heading.

@@ -126,6 +126,16 @@ pub fn format_precise_time(at: Micros) -> String {
     format!("{}{}", format_seconds(at), at.0 / 100 % 10)
 }
 
+/// Shortens a key to its last path segments, or elides its middle if even the last is too long.
+pub fn shorten_key(key: &[u8], max_chars: usize) -> String {
+    let key = escape_key(key);
+    let mut tails = key.match_indices('/').map(|(slash, _)| &key[slash..]);
+    match tails.find(|tail| (2..max_chars).contains(&tail.len())) {
+        Some(tail) if key.chars().count() > max_chars => format!("…{tail}"),
+        _ => super::geometry::text::elide_middle(&key, max_chars),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,4 +1,4 @@
-//! The text of the Workbench layout: panel names, panel controls and the footer.
+//! The text of the playground's layout: panel names, panel controls and the footer.
 
 texts! {
     pub struct App;
@@ -10,77 +10,40 @@ texts! {
     /// The cluster panel's name.
     cluster: &'static str = "Cluster", "集群";
 
-    /// The inspector panel's name.
-    inspector: &'static str = "Inspector", "详情";
+    /// The name of the panel with the tabs, and of its menu.
+    details: &'static str = "Details", "详情";
 
-    /// The accessible name of the inspector's tab list.
-    inspector_tabs: &'static str = "Inspector tabs", "详情标签页";
+    details_tabs: &'static str = "Kinds of details", "详情标签页";
 
-    /// The title of the inspector's Revisions tab.
+    /// The title of the Revisions tab.
     revisions: &'static str = "Revisions", "版本历史";
 
-    /// The title of the inspector's Leases tab.
+    /// The title of the Leases tab.
     leases: &'static str = "Leases", "租约";
 
-    /// The accessible name of the row of panel buttons at the bottom.
-    views: &'static str = "Views", "页面";
+    /// The switch that shows every message and timer.
+    messages: &'static str = "Messages", "消息";
+    messages_help: &'static str =
+        "Show every Raft message, timer and log entry, and act on links and messages",
+        "显示每条 Raft 消息、计时器和日志条目，并可操作链路和消息";
 
-    /// The button for the Raft log panel.
-    log: &'static str = "Log", "日志";
+    hide: fn(&str) -> String = |panel| format!("Close {panel}"), |panel| format!("关闭{panel}");
+    enlarge: fn(&str) -> String = |panel| format!("Maximize {panel}"), |panel| format!("放大{panel}");
+    show_all: &'static str = "Show all panels", "恢复所有面板";
 
-    /// A panel button's tooltip while the panel is hidden.
-    show: fn(&str) -> String = |panel| format!("Show {panel}"), |panel| format!("显示{panel}");
-    hide: fn(&str) -> String = |panel| format!("Hide {panel}"), |panel| format!("隐藏{panel}");
+    /// The accessible names of the panel dividers, indexed by [`crate::command::Splitter`].
+    dividers: [&'static str; 3] =
+        ["Console width", "Editor and console width", "Store height"],
+        ["控制台宽度", "编辑器和控制台宽度", "存储图高度"];
 
-    /// A panel button's tooltip while the panel is visible.
-    enlarge: fn(&str) -> String =
-        |panel| format!("Maximize {panel}"),
-        |panel| format!("放大{panel}");
-
-    /// A panel button's tooltip while the panel is maximized.
-    show_all: fn(&str) -> String = |_| "Show all panels".to_owned(), |_| "恢复所有面板".to_owned();
-
-    /// The accessible names of the panel dividers, indexed by
-    /// [`crate::command::Splitter`].
-    dividers: [&'static str; 7] =
-        [
-            "Lessons panel width",
-            "Console and inspector width",
-            "Console size",
-            "Timeline height",
-            "Console width",
-            "Editor and console width",
-            "Store height",
-        ],
-        [
-            "课程面板宽度",
-            "控制台和详情宽度",
-            "控制台大小",
-            "时间线高度",
-            "控制台宽度",
-            "编辑器和控制台宽度",
-            "存储图高度",
-        ];
-
-    /// The tooltip of a divider whose panel can't be collapsed.
+    /// A divider's tooltip.
     edge_help: &'static str =
         "Drag or use the arrow keys to resize. Double-click or press Delete to reset.",
         "拖动或按方向键调整大小，双击或按 Delete 重置。";
 
-    /// A divider's tooltip.
-    divider_help: &'static str =
-        "Drag or use the arrow keys to resize. Double-click or press Delete to reset. Press Enter \
-         to collapse.",
-        "拖动或按方向键调整大小，双击或按 Delete 重置，按 Enter 折叠。";
-
-    /// The menu item that resets the panel sizes.
-    reset_panels: &'static str = "Reset panel sizes", "重置面板大小";
-
-    /// The button for the lessons panel.
     lesson: &'static str = "Lessons", "课程";
 
-    /// The button for the timeline panel.
-    time: &'static str = "Time", "时间";
+    timeline: &'static str = "Timeline", "时间线";
 
     footer: &'static str =
         "A reimplementation, tested against real etcd. Not affiliated with etcd or the CNCF.",
@@ -91,6 +54,6 @@ texts! {
         |line| format!("Not run, because a placeholder needs a value: {line}"),
         |line| format!("占位符尚未填写，因此未运行：{line}");
 
-    /// The link from the Workbench's terminal to the lessons on operating a cluster.
+    /// The link from an empty console to the lessons on operating a cluster.
     broken_cluster: &'static str = "My cluster is broken", "我的集群出故障了";
 }

@@ -24,15 +24,4 @@ texts! {
         |at| format!("从 {at} 秒到现在的变化：");
 
     nothing_changed: &'static str = "Nothing changed.", "没有变化。";
-
-    /// The button that creates a branch at the playhead.
-    fork: &'static str = "Fork here", "从这里新建分支";
-
-    /// The button that creates a branch and runs the given command on it.
-    fork_and_run: fn(&str) -> String =
-        |line| format!("Fork here and run: {line}"),
-        |line| format!("从这里新建分支并运行：{line}");
-
-    /// The button that returns to the present.
-    back: &'static str = "Return to now", "回到现在";
 }

@@ -39,6 +39,7 @@ texts! {
 
     /// The name of a job that renews the lease with this label.
     renewing: fn(&str) -> String = |letter| format!("Renewing lease {letter}"), |letter| format!("为租约 {letter} 续约");
+    renewing_key: fn(&str) -> String = |key| format!("Renewing {key}"), |key| format!("续约 {key}");
     /// The name of a watch or a keep-alive that gets no answers. Takes its key or its lease.
     stalled_job: fn(&str) -> String = |subject| format!("Stalled: {subject}"), |subject| format!("已停滞 {subject}");
     watching: fn(&str) -> String = |key| format!("Watching {key}"), |key| format!("监听 {key}");

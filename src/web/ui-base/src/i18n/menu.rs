@@ -21,7 +21,6 @@ texts! {
     database: &'static str = "Open an etcd snapshot…", "打开 etcd 快照……";
 
     for_projector: &'static str = "For a projector", "用于投影仪";
-    open_in_workbench: &'static str = "Open in the Workbench", "在工作台打开";
     dark_theme: &'static str = "Dark theme", "深色主题";
 
     save_picture: &'static str = "Save a picture…", "保存图片……";
@@ -108,8 +107,12 @@ pub const SHORTCUT_HELP: &[(&str, &str, &str)] = &[
         "关闭对话框、回到现在或停止追踪",
     ),
     ("`", "Focus the command line", "聚焦命令行"),
-    ("1…8", "Switch inspector tabs", "切换详情标签页"),
-    ("S", "Show or hide the lessons", "显示或隐藏课程"),
+    (
+        "1…8",
+        "Open a tab of the details, or the Go editor",
+        "打开详情标签页或 Go 编辑器",
+    ),
+    ("S", "Open the lessons", "打开课程"),
     (
         "F6",
         "Focus the next panel (Shift: previous)",

@@ -79,7 +79,7 @@ pub struct Strings {
     pub language: Language,
     pub labels: labels::Labels,
     pub go_comments: go_comments::GoComments,
-    /// Strings for the Workbench layout.
+    /// Strings for the playground's layout.
     pub app: app::App,
     /// Strings for the playback controls.
     pub bar: bar::Bar,

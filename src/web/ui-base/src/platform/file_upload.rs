@@ -1,7 +1,5 @@
 //! Reads the files that the user picks or drops onto the web app.
 
-use std::cell::RefCell;
-
 use gloo::events::EventListener;
 use js_sys::{Array, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
@@ -39,12 +37,6 @@ pub fn dropped_files(source: &JsValue) -> Option<JsValue> {
         1 => Some(files.get(0)),
         _ => Some(files.into()),
     }
-}
-
-thread_local! {
-    /// Files that the user dropped on the Learn view. They wait here until the Workbench view opens
-    /// them.
-    pub static PENDING_FILES: RefCell<Option<JsValue>> = const { RefCell::new(None) };
 }
 
 /// Calls `open` whenever the user drags files into the window and releases them. Listening stops

@@ -1,7 +1,7 @@
 //! The Checks tab: invariants and whether they hold, the linearizability of client operations,
 //! switches that turn off Raft safety rules, cluster settings, and the search for counterexamples.
 //!
-//! While a rule is off, a banner above the app says so in every view. The checker and the search
+//! While a rule is off, a banner above the playground says so. The checker and the search
 //! run in a web worker ([`ui_base::platform::work`]).
 
 mod checker;
@@ -24,7 +24,7 @@ use session::PaneData;
 pub use settings::SETTINGS;
 use settings::render_settings_form;
 use ui_base::{
-    command::{InspectorTab, LayoutCommand, PanelId},
+    command::{InspectorTab, LayoutCommand},
     components::{Button, Dialog, Size},
     i18n::Strings,
     platform::{announce::Announcement, browser},
@@ -38,7 +38,6 @@ pub const SETTINGS_DIALOG_ID: &str = "rules";
 pub fn rule_switches_handler(host: &Host) -> Callback<MouseEvent> {
     let host = host.clone();
     Callback::from(move |_| {
-        host.dispatch(LayoutCommand::ShowPanel(PanelId::Inspector));
         host.dispatch(LayoutCommand::SelectTab(InspectorTab::Checks));
         browser::reveal_when_rendered("#checks-rules .switch".to_owned());
     })

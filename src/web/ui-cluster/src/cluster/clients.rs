@@ -24,6 +24,8 @@ pub(super) struct ClientLabel {
     pub is_stalled: bool,
     /// The value of `data-client`, which gives a job the color of its chip in the console.
     pub color: Option<&'static str>,
+    /// The run ID of the client's job.
+    pub run: Option<u64>,
 }
 
 /// Breaks a name at its first space.
@@ -63,6 +65,7 @@ fn job_label(job: &Job, name: &str, is_narrow: bool, words: &Strings) -> ClientL
             JobKind::Command(_) => wrap_command(name),
             _ => wrap(&labels::job_label(job, name, words), is_narrow),
         },
+        run: Some(job.run),
         is_stalled: job.is_stalled,
         color: match job.kind {
             JobKind::Watching { .. } => Some("watch"),
@@ -114,17 +117,30 @@ pub(super) fn choose_playground_clients(
         let text = elide_middle(&pane.words.shell_name(&actor.shell), 12);
         (actor.clone(), label(text))
     }));
+    let cluster = host.cluster();
+    let external = cluster
+        .clients
+        .iter()
+        .filter(|client| client.shell.is_none());
+    clients.extend(external.map(|client| {
+        let actor = ClientActor {
+            member: client.member,
+            is_busy: client.busy,
+            ..ClientActor::default()
+        };
+        (actor, label(elide_middle(&client.title, 12)))
+    }));
     clients.truncate(MAX_CLIENTS);
     clients
 }
 
 /// Returns each shell, background job and external client with its label. If there are too many, idle
-/// ones are left out first, and never the one that the user types in. The Workbench uses the shells' own
-/// names.
+/// ones are left out first, and never the one that the user types in. With `Mode::Workbench`, the
+/// shells keep their own names.
 pub(super) fn choose_clients(
     pane: &PanelProps,
     staging: Option<&LessonOptions>,
-    is_workbench: bool,
+    shows_protocol: bool,
 ) -> Vec<(ClientActor, ClientLabel)> {
     let (host, active) = (&pane.host, active_shell_name(&pane.host));
     let (jobs, own) = (
@@ -137,8 +153,8 @@ pub(super) fn choose_clients(
     };
     let label_job = |job: &Job, name: &str| {
         let mut label = job_label(job, name, false, pane.words);
-        // The Workbench's boxes have room for one line.
-        if is_workbench {
+        // Its boxes have room for one line.
+        if shows_protocol {
             label.text = elide_middle(&label.text.replace('\n', " "), 16);
         }
         label
@@ -155,7 +171,9 @@ pub(super) fn choose_clients(
             {
                 label_job(job, name)
             }
-            _ if actor.shell == own && !is_workbench => plain(pane.words.picture().you.to_owned()),
+            _ if actor.shell == own && host.is_learn_view() => {
+                plain(pane.words.picture().you.to_owned())
+            }
             (Some(staging), _) if !actor.shell.starts_with("shell ") => {
                 plain(staging.client_name(&actor.shell))
             }

@@ -10,11 +10,12 @@ use super::{
 use crate::diagram::{
     link::{render_cut_mark, render_scissors, render_wire},
     link_faults::is_cut_between,
-    member::{render_member_body, render_menu_mark},
+    member::{render_member_body, render_menu_mark, render_term},
     overlay::{Overlay, StageAction},
 };
+use crate::i18n::ClusterStrings as _;
 use lesson::{Target, puzzle::Move};
-use session::view::{DroppedEntry, EntryAction, LogEntry, LogTail, Member, Power, RequestOutcome};
+use session::view::{DroppedEntry, EntryAction, LogEntry, Member, Power, RequestOutcome};
 use sim::Delay;
 use ui_base::{
     command::UiCommand,
@@ -56,6 +57,16 @@ pub(super) fn last_dropped_entry(
 /// A follower that hears heartbeats resets its timer every tick or two.
 pub(super) fn is_timer_drawn(member: &Member) -> bool {
     member.role != Role::Leader && member.election_elapsed > 1 && member.election_timeout > 0
+}
+
+fn press_with_keys(on_press: Callback<()>) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        if matches!(key_name(&event).as_str(), "Enter" | " ") {
+            event.prevent_default();
+            event.stop_propagation();
+            on_press.emit(());
+        }
+    })
 }
 
 impl ClusterRenderer<'_> {
@@ -105,13 +116,7 @@ impl ClusterRenderer<'_> {
             })
         };
         let onclick = on_press.reform(|_| ());
-        let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            if matches!(key_name(&event).as_str(), "Enter" | " ") {
-                event.prevent_default();
-                event.stop_propagation();
-                on_press.emit(());
-            }
-        });
+        let onkeydown = press_with_keys(on_press);
         let name = |index| self.cluster.member_name(index);
         let highlight = self
             .spotlight
@@ -148,6 +153,22 @@ impl ClusterRenderer<'_> {
                 onclick={is_button.then_some(onclick)} {onkeydown}>
                 { for children }
             </g>
+        }
+    }
+
+    /// Wraps the SVG of a client in a button that opens its job's menu.
+    pub(super) fn render_job_button(
+        &self,
+        (class, label): (&'static str, &super::clients::ClientLabel),
+        run: u64,
+        parts: Vec<Html>,
+    ) -> Html {
+        let open = self
+            .on_act
+            .reform(move |()| StageAction::Open(Overlay::Client(run)));
+        html! {
+            <g {class} data-client={label.color} data-job={run.to_string()} role="button" tabindex="0" aria-haspopup="menu"
+                aria-label={label.text.replace('\n', " ")} onclick={open.reform(|_| ())} onkeydown={press_with_keys(open)}>{ for parts }</g>
         }
     }
 
@@ -213,7 +234,12 @@ impl ClusterRenderer<'_> {
                     (member.x - at.x).abs() - half_width,
                     (member.y - at.y).abs() - 8.0,
                 );
-                across.max(down) > layout.ring_radius()
+                // The playground has up to two labels below a member.
+                let is_on_label = self.is_playground
+                    && at.y > member.y
+                    && across < layout.font_size * 2.5
+                    && down < layout.ring_radius() + layout.font_size * 4.0;
+                across.max(down) > layout.ring_radius() && !is_on_label
             })
         };
         let offsets = [
@@ -299,6 +325,13 @@ impl ClusterRenderer<'_> {
             is_isolated.then(|| svg::circle("learn-wall", at, (radius + 13.0).min(at.y - 1.0))),
         );
         parts.extend(render_member_body(layout, at, class, &member.name, role));
+        if self.is_playground {
+            parts.push(render_term(
+                layout,
+                at,
+                &(self.pane.words.log().term)(member.term.0),
+            ));
+        }
         if class == "follower" && !is_puzzle && !is_isolated && is_timer_drawn(member) {
             let waited = f64::from(member.election_elapsed) / f64::from(member.election_timeout);
             parts.push(html! {
@@ -333,7 +366,7 @@ impl ClusterRenderer<'_> {
             .then(|| centered_rect(left, left + width, at.y, 14.0))
     }
 
-    fn is_committed(&self, member: usize, entry: &LogEntry) -> bool {
+    pub(super) fn is_committed(&self, member: usize, entry: &LogEntry) -> bool {
         let is_down = self.cluster.members[member].power == Power::Down;
         entry.is_drawn_committed(is_down, &self.logs)
     }
@@ -344,37 +377,10 @@ impl ClusterRenderer<'_> {
         let log = self.logs.iter().find(|log| log.member == member)?;
         let is_worth_showing = |entry: &&LogEntry| {
             let is_put = matches!(entry.action, EntryAction::Put { .. });
-            !self.is_committed(member, entry)
-                || match self.is_playground {
-                    true => {
-                        is_put
-                            && (self.is_latest_write_of_leader_a_put() || self.has_pending_write())
-                    }
-                    false => is_put || self.entry_outcome(entry).is_some(),
-                }
+            !self.is_committed(member, entry) || is_put || self.entry_outcome(entry).is_some()
         };
         let last = log.entries.iter().rfind(|entry| is_write(entry));
         last.filter(is_worth_showing)
-    }
-
-    /// Whether there is a leader, and its latest write is a put. Otherwise the members' values are old
-    /// news, and would distract from the election.
-    fn is_latest_write_of_leader_a_put(&self) -> bool {
-        let log = self
-            .logs
-            .iter()
-            .find(|log| Some(log.member) == self.cluster.leader);
-        let write = log.and_then(|log| log.entries.iter().rfind(|entry| is_write(entry)));
-        write.is_some_and(|write| matches!(write.action, EntryAction::Put { .. }))
-    }
-
-    /// Whether a running member's latest write is not committed. The others' values show how it differs.
-    fn has_pending_write(&self) -> bool {
-        let is_running = |log: &&LogTail| self.cluster.members[log.member].power != Power::Down;
-        self.logs.iter().filter(is_running).any(|log| {
-            let write = log.entries.iter().rfind(|entry| is_write(entry));
-            write.is_some_and(|write| !self.is_committed(log.member, write))
-        })
     }
 
     /// The playground leaves the branch of a transaction to its console.
@@ -385,17 +391,19 @@ impl ClusterRenderer<'_> {
         })
     }
 
-    /// Renders the label under a member: its latest write or, in a challenge, its condition.
+    /// Renders the label under a member: its latest write or, in a challenge, its condition. The playground has `reads`.
     pub(super) fn render_member_label(&self, member: usize) -> Option<Drawing> {
         if let Some(task) = self.pane.host.read(session::Session::task) {
             return self.render_condition(task.kind, member);
         }
+        if self.is_playground {
+            return self.render_read(member);
+        }
         let entry = self.last_write_to_display(member)?;
-        let label = self.entry_label_and_tint(entry);
-        let at = match self.is_playground {
-            true => overview::label_center(self.layout, member, 0, &label.0)?,
-            false => self.layout.label_center(member),
-        };
+        let (label, at) = (
+            self.entry_label_and_tint(entry),
+            self.layout.label_center(member),
+        );
         Some(self.render_boxed_label(label, at, self.is_committed(member, entry)))
     }
 
@@ -428,7 +436,9 @@ impl ClusterRenderer<'_> {
                 .is_none()
                 .then(|| format!("{kind}-{}-{}", member.name, entry.0))
         };
-        if let Some((entry, command, row)) = self.dropped_entry_label(index) {
+        if let Some(pending) = self.render_uncommitted_write(index) {
+            parts.push(pending);
+        } else if let Some((entry, command, row)) = self.dropped_entry_label(index) {
             parts.push(html! {
                 <g data-testid={test_id("dropped", entry.index)}>
                     <title>{ (self.words.dropped)(&entry.asked) }</title>{ svg::text("learn-dropped middle", row, font, command) }

@@ -59,16 +59,6 @@ pub(super) fn is_write(entry: &LogEntry) -> bool {
     )
 }
 
-/// Shortens a key to its last path segments, or elides its middle if even the last is too long.
-fn shorten_key(key: &[u8], max_chars: usize) -> String {
-    let key = formatting::escape_key(key);
-    let mut tails = key.match_indices('/').map(|(slash, _)| &key[slash..]);
-    match tails.find(|tail| (2..max_chars).contains(&tail.len())) {
-        Some(tail) if key.chars().count() > max_chars => format!("…{tail}"),
-        _ => text::elide_middle(&key, max_chars),
-    }
-}
-
 impl ClusterRenderer<'_> {
     /// Returns the number of characters that the playground has room for in a label. If its members have no
     /// labels, messages still do.
@@ -77,7 +67,7 @@ impl ClusterRenderer<'_> {
         self.is_playground.then_some(columns)
     }
 
-    fn label_for_put(&self, key: &[u8], value: &[u8]) -> String {
+    pub(super) fn label_for_put(&self, key: &[u8], value: &[u8]) -> String {
         if let Some(columns) = self.label_columns() {
             let value = formatting::elide_value(value, columns);
             let label = format!("{} = {value}", formatting::escape_key(key));
@@ -95,7 +85,7 @@ impl ClusterRenderer<'_> {
         }
         let max_chars = if members <= 3 && width > 600.0 { 15 } else { 9 };
         let value = formatting::elide_value(value, max_chars - 1);
-        let label = format!("{} = {value}", shorten_key(key, max_chars));
+        let label = format!("{} = {value}", formatting::shorten_key(key, max_chars));
         // Two labels must fit side by side.
         let fits =
             text::mono_width(&label, self.layout.font_size) + 16.0 <= self.layout.size.w / 2.0;
@@ -285,7 +275,10 @@ impl ClusterRenderer<'_> {
         };
         let below = Point::new(at.x.max(font * 3.0), at.y + font * 1.9);
         parts.extend(note.map(|note| svg::text("learn-trouble middle", below, font, note)));
-        // In the Workbench, a click shows the client's shell. Keyboard users have its chip in the console.
+        if let Some(run) = label.run.filter(|_| self.is_playground || is_protocol) {
+            return self.render_job_button((class, label), run, parts);
+        }
+        // A click shows the client's shell. Keyboard users have its chip in the console.
         let shell = Some(actor.shell.clone()).filter(|shell| is_protocol && !shell.is_empty());
         let name = member.filter(|_| is_protocol).map(|member| {
             (self.pane.words.stage().client)(
@@ -294,7 +287,7 @@ impl ClusterRenderer<'_> {
             )
         });
         html! {
-            <g {class} data-client={label.color} role={name.as_ref().map(|_| "img")} aria-label={name}
+            <g {class} data-client={label.color} role={name.as_ref().map(|_| "img")} aria-hidden={name.is_none().then_some("true")} aria-label={name}
                 onclick={shell.map(|shell| self.pane.host.on_click(UiCommand::ShowShell(Some(shell))))}>{ for parts }</g>
         }
     }
@@ -323,7 +316,7 @@ impl ClusterRenderer<'_> {
                 let object = if *count > 1 {
                     format!("×{count}")
                 } else {
-                    shorten_key(key, 11)
+                    formatting::shorten_key(key, 11)
                 };
                 self.render_boxed_label(
                     (format!("{verb} {object}"), labels::tint_class(key)),

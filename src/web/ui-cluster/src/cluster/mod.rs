@@ -1,5 +1,5 @@
-//! The cluster picture: the members, their links and the clients, made of the parts in `diagram`. The
-//! Learn view adds writes, votes and a status line, and the Workbench adds the layer in `stage`.
+//! The cluster picture: the members, their links and the clients, made of the parts in `diagram`. It
+//! adds either writes, votes and a status line, or the layer in `stage` with every message and timer.
 
 mod clients;
 mod commit_animation;
@@ -7,6 +7,7 @@ mod condition;
 mod fault_buttons;
 mod members;
 mod messages;
+mod reads;
 pub mod status_line;
 mod updates;
 
@@ -21,6 +22,7 @@ use crate::{
         controls::{render_open_menu, use_overlay},
         flight::animate_messages,
         link::linked_pairs,
+        messages_switch::render_messages_switch,
         overlay::{MenuContext, Overlay, StageAction},
         short_menu::render_move_menu,
     },
@@ -113,7 +115,7 @@ pub struct Props {
     /// inspector instead of a menu.
     #[prop_or_default]
     pub is_playground: bool,
-    /// Whether this is the Workbench's panel, which shows every message and timer.
+    /// Whether it shows every message and timer instead.
     #[prop_or_default]
     pub shows_protocol: bool,
 }
@@ -163,7 +165,11 @@ fn use_arrangement(
     };
     let has_second_row = match props.staging {
         Some(_) => size.h > 300.0,
-        None => !props.shows_protocol && has_dropped_entry(),
+        None => {
+            !props.shows_protocol
+                && (has_dropped_entry()
+                    || props.is_playground && reads::has_stuck_write(&props.pane))
+        }
     };
     let request = props.is_playground.then(|| {
         let boxes = clients.iter().map(|(actor, label)| Client {
@@ -210,7 +216,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
         },
     );
     let spotlight = use_spotlight();
-    let (open, on_act) = use_overlay(&pane.host, props.shows_protocol);
+    let (open, on_act) = use_overlay(&pane.host, props.shows_protocol || props.is_playground);
     let cluster = pane.host.cluster();
     let canvases = canvas_sizes(cluster.members.len());
     let measured = match props.shows_protocol {
@@ -276,7 +282,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
     let view_box = format!("0 0 {} {}", svg_number(measured.w), svg_number(measured.h));
     let placed = client_positions.iter().enumerate();
     let clients = html! {
-        <g aria-hidden={(!props.shows_protocol).then_some("true")}>{ for placed.map(|(index, at)| picture.render_client(index, *at)) }</g>
+        <g aria-hidden={(!props.shows_protocol && !props.is_playground).then_some("true")}>{ for placed.map(|(index, at)| picture.render_client(index, *at)) }</g>
     };
     let menu = match (picture.moves(), open) {
         (Some(moves), Overlay::Member(member)) => {
@@ -299,9 +305,9 @@ pub fn ClusterPicture(props: &Props) -> Html {
             .collect();
         layer.clients = clients;
         return html! {
-            <div class="panel stage" ref={section}>
+            <section class="panel stage" data-density="compact" ref={section} aria-label={picture.words.cluster} data-testid="stage">
                 { render_stage_header(pane, &cluster, open) }
-                <div class="stage-body" ref={body} data-crowd={(cluster.members.len() > 3).to_string()} data-sheets={canvases.to_json()}>
+                <div class="stage-body" ref={body}>
                     <svg class="scene" ref={refs.0} role="group" tabindex="-1" aria-label={pane.words.stage().topology} viewBox={view_box}
                         onpointerdown={pointer.down} onpointermove={pointer.moved} onpointerup={pointer.up}
                         onpointercancel={pointer.cancel} onkeydown={pointer.key}>
@@ -310,7 +316,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
                 </div>
                 if pane.host.is_startup_complete() { { render_legend(pane.words) } }
                 { menu }
-            </div>
+            </section>
         };
     }
     let members = || {
@@ -345,7 +351,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
                 </svg>
             </div>
             if props.is_playground {
-                <div class="cluster-foot" data-width={foot_width(measured.w)}>{ status }{ fault_buttons::render_fault_buttons(pane, &cluster) }</div>
+                <div class="cluster-foot" data-width={foot_width(measured.w)}>{ render_messages_switch(pane, false) }{ status }{ fault_buttons::render_fault_buttons(pane, &cluster) }</div>
             } else { { status } }
             { landing }
             { menu }

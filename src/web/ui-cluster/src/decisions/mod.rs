@@ -16,10 +16,7 @@ use yew::prelude::*;
 
 use crate::i18n::ClusterStrings as _;
 use sim::DecisionRecord;
-use ui_base::{
-    command::{Layout, LayoutCommand},
-    drawing::pieces::IncrementalChildren,
-};
+use ui_base::{command::LayoutCommand, drawing::pieces::IncrementalChildren};
 use ui_host::PanelProps;
 
 /// The maximum number of rows in the Decisions tab. To see older rows, the user rewinds the
@@ -51,7 +48,8 @@ pub fn count_repeats(newest_first: Vec<DecisionRecord>) -> Vec<(DecisionRecord, 
 /// The Decisions tab of the inspector.
 #[component]
 pub fn Decisions(pane: &PanelProps) -> Html {
-    let member_filter = use_context::<Layout>().and_then(|layout| layout.decisions_member);
+    let member_filter =
+        ui_host::host::use_host_value(&pane.host, |host| host.ui().layout().decisions_member);
     let strings = pane.words;
     let view = pane.host.cluster();
     let decisions = pane

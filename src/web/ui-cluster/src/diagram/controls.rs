@@ -4,6 +4,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{
+    client_menu::render_client_menu,
     link_menu::render_link_menu,
     machine_menu::machine_menu,
     message_menu::render_message_menu,
@@ -14,7 +15,11 @@ use super::{
 };
 use crate::decisions::{render_recent_member_decisions, render_sender_and_receiver_decisions};
 use session::view::Cluster;
-use ui_base::{command::UiCommand, drawing::geometry::members::Detail, platform::browser};
+use ui_base::{
+    command::{LayoutCommand, UiCommand},
+    drawing::geometry::members::Detail,
+    platform::browser,
+};
 use ui_host::{
     PanelProps,
     effect::{ClusterEffect, Effect, Owner},
@@ -23,21 +28,24 @@ use ui_host::{
 
 /// Returns the open menu or gesture, and the callback that performs the diagram's actions.
 #[hook]
-pub fn use_overlay(host: &Host, is_workbench: bool) -> (Overlay, Callback<StageAction>) {
+pub fn use_overlay(host: &Host, is_playground: bool) -> (Overlay, Callback<StageAction>) {
     let open = use_state_eq(|| Overlay::Nothing);
     let (action_host, setter) = (host.clone(), open.setter());
     let on_action = Callback::from(move |action| perform_action(&action_host, &setter, action));
-    let act = on_action.clone();
+    let (act, app) = (on_action.clone(), host.clone());
     let perform = Callback::from(move |effect| {
         let Effect::Cluster(effect) = effect else {
             return;
         };
         act.emit(match effect {
-            ClusterEffect::OpenPartitionDialog => StageAction::Open(Overlay::PartitionDialog(0)),
+            ClusterEffect::OpenPartitionDialog => {
+                app.dispatch(LayoutCommand::ShowMessages(true));
+                StageAction::Open(Overlay::PartitionDialog(0))
+            }
             ClusterEffect::Heal => StageAction::RunCommands(vec!["sim heal".to_owned()]),
         });
     });
-    use_effect_owner(host, is_workbench.then_some(Owner::Cluster), perform);
+    use_effect_owner(host, is_playground.then_some(Owner::Cluster), perform);
     (*open, on_action)
 }
 
@@ -60,6 +68,7 @@ pub fn render_open_menu(
     };
     let rendered = match open {
         Overlay::Nothing | Overlay::CutLine(..) => None,
+        Overlay::Client(run) => render_client_menu(&menu, pane, run),
         _ if detail != Detail::Protocol => Some(render_fault_menu(&menu, view)),
         Overlay::Member(member_index) => {
             let member = view.members.get(member_index);
@@ -95,6 +104,17 @@ fn perform_action(host: &Host, open: &UseStateSetter<Overlay>, action: StageActi
             open_shell(host, member_index);
             (Overlay::Nothing, Vec::new())
         }
+        StageAction::EndJob { run, is_crash } => {
+            let jobs = host.read(Session::jobs);
+            for job in jobs.iter().filter(|job| job.run == run) {
+                if is_crash {
+                    host.crash_job(job);
+                } else {
+                    host.stop_job(job);
+                }
+            }
+            (Overlay::Nothing, Vec::new())
+        }
         StageAction::Close => (Overlay::Nothing, Vec::new()),
     };
     open.set(next);
@@ -119,6 +139,7 @@ fn open_shell(host: &Host, member_index: usize) {
     };
     let shell = host.read(Session::free_shell_name);
     let select = UiCommand::ShowShell(Some(shell.clone()));
+    ui_host::active_shell::offer_shells(host);
     host.apply(Input::OpenShell {
         name: shell.clone(),
     });

@@ -12,6 +12,7 @@ use ui_base::{
             members::{Detail, Layout, ROLE_RADIUS},
             polygon_points, text,
         },
+        glossary::FieldTerm,
         svg,
     },
     labels,
@@ -92,6 +93,21 @@ pub fn render_member_body(
             subtitle.to_owned(),
         ),
     ]
+}
+
+/// Renders a member's term on its upper edge.
+pub fn render_term(layout: &Layout, center: Point, term: &str) -> Html {
+    let (font, top) = (11.0, (center.y - layout.radius + 2.0).max(8.0));
+    let (at, half) = (
+        Point::new(center.x, top),
+        text::sans_width(term, font) / 2.0 + 5.0,
+    );
+    html! {
+        <g class="learn-term" data-explains={FieldTerm::Term.name()}>
+            { svg::rect("", svg::centered_rect(at.x - half, at.x + half, at.y, 14.0), 7.0) }
+            { svg::text("middle", at, font, format!(" {term}")) }
+        </g>
+    }
 }
 
 /// Renders the shape of a member in this state as an icon, centered on the origin.

@@ -1,9 +1,10 @@
 //! The parts of the cluster diagram: members, links, clients, moving messages and menus.
 //!
-//! Two panels assemble them: `cluster` for the Learn view and `stage` for the Workbench. Each picks
+//! Two panels assemble them: `cluster`, and `stage` for *Messages*. Each picks
 //! a `Detail` for the layout and adds its own annotations. This module knows neither panel.
 
 pub mod client;
+mod client_menu;
 pub mod controls;
 pub mod flight;
 pub mod link;
@@ -15,6 +16,7 @@ pub mod member;
 pub mod menu;
 pub mod message_glyph;
 pub mod message_menu;
+pub mod messages_switch;
 pub mod node_menu;
 pub mod overlay;
 pub mod partition_dialog;

@@ -17,6 +17,7 @@ ui_base::texts! {
     /// Label of the index axis.
     index: &'static str = "index", "索引";
 
+    no_writes: &'static str = "Each write is copied into every member’s log.", "每次写入都会复制到每个成员的日志里。";
     raft_log: &'static str = "Raft log", "Raft 日志";
     numbered: fn(u64) -> String = |index| format!("entry {index}"), |index| format!("条目 {index}");
     term: fn(u64) -> String = |term| format!("term {term}"), |term| format!("任期 {term}");

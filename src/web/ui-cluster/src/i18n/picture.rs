@@ -36,6 +36,14 @@ ui_base::texts! {
     member_actions: [&'static str; 6] =
         ["Kill", "Restart", "Freeze", "Unfreeze", "Cut its links", "Repair its links"],
         ["杀掉进程", "重启", "冻结", "解冻", "切断它的链路", "修复它的链路"];
+    stop_client: &'static str = "Stop (Ctrl-C)", "停止（Ctrl-C）";
+    crash_client: &'static str = "Crash (kill -9)", "崩溃（kill -9）";
+    /// The label of a member that does not have the key. Takes the key.
+    no_key: fn(&str) -> String = |key| format!("no {key}"), |key| format!("没有 {key}");
+    /// The tooltip of a member's label. Takes the member and the key.
+    local_read: fn(&str, &str) -> String =
+        |member, key| format!("What {member} has applied, and returns for get {key} --consistency=s"),
+        |member, key| format!("{member} 已应用的值，也就是 get {key} --consistency=s 在这里的结果");
     cut_link: &'static str = "Cut this link", "切断这条链路";
     repair_link: &'static str = "Repair this link", "修复这条链路";
     /// The connectivity status. Takes the number of voters that can reach each other, the total

@@ -1,7 +1,7 @@
 //! The members' Raft logs on a shared index axis, so that replication lag shows as a gap.
 //!
-//! Lessons and puzzles show the `table` alone. The Workbench adds the details in `protocol`, which make
-//! each entry a button.
+//! Lessons and puzzles show the `table` alone. With *Messages*, the playground adds the details in `protocol`,
+//! which make each entry a button.
 
 pub mod detail;
 pub mod labels;
@@ -25,19 +25,28 @@ use ui_base::{
         spotlight::use_spotlight,
     },
 };
-use ui_host::{PanelProps, render_maximize_button, use_panel_updates};
+use ui_host::{PanelProps, render_close_side_button, render_maximize_button, use_panel_updates};
 
 /// The size assumed for the table until it has been measured.
 const DEFAULT_SIZE: Size = Size::new(860.0, 300.0);
-/// The number of entries that the Workbench reads up to the end of its page, which fills any window.
+/// The number of entries that the playground reads up to the end of its page, which fills any window.
 const PAGE_ENTRIES_MAX: u64 = 60;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum LogPlace {
+    #[default]
+    Lesson,
+    /// A panel beside the cluster, without internal entries.
+    Playground,
+    /// The same panel with every entry, and their details.
+    Protocol,
+}
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     pub pane: PanelProps,
-    /// Whether this is the Workbench's panel, which has a header and can reach every entry.
     #[prop_or_default]
-    pub shows_protocol: bool,
+    pub place: LogPlace,
 }
 
 /// The page that the user has turned to.
@@ -54,7 +63,9 @@ pub fn Log(props: &Props) -> Html {
     let (host, strings, scroller) = (&pane.host, pane.words.log(), use_node_ref());
     let (size, _) = use_picture_size(&scroller, DEFAULT_SIZE);
     let chosen = use_state_eq(|| None::<Page>);
-    let count = match props.shows_protocol {
+    let shows_protocol = props.place == LogPlace::Protocol;
+    ui_host::host::use_host_value(host, |host| host.ui().layout().maximized);
+    let count = match props.place != LogPlace::Lesson {
         true => {
             let last = host.read(|session| session.log(1)).last.0;
             PAGE_ENTRIES_MAX + chosen.map_or(0, |page| last.saturating_sub(page.end))
@@ -73,6 +84,7 @@ pub fn Log(props: &Props) -> Html {
         spotlight: &spotlight,
         size,
         protocol: None,
+        hides_internal: props.place == LogPlace::Playground,
     };
     let (last, highlighted) = (table.last_index(), table.first_highlighted_index());
     let turn_to = {
@@ -84,19 +96,14 @@ pub fn Log(props: &Props) -> Html {
             }));
         })
     };
-    let protocol = use_protocol(
-        props.shows_protocol.then_some(count),
-        pane,
-        &scroller,
-        &turn_to,
-    );
+    let protocol = use_protocol(shows_protocol.then_some(count), pane, &scroller, &turn_to);
     table.protocol = protocol.as_ref();
-    let page = chosen.filter(|page| match props.shows_protocol {
+    let page = chosen.filter(|page| match shows_protocol {
         true => page.end < last,
         false => page.chosen_for == (last, highlighted),
     });
-    // Only the Workbench turns back to the entries of the cluster's startup.
-    let first = if props.shows_protocol {
+    // Only the protocol turns back to the entries of the cluster's startup.
+    let first = if shows_protocol {
         1
     } else {
         table.first_relevant_index()
@@ -117,7 +124,8 @@ pub fn Log(props: &Props) -> Html {
         }
     };
     let pager = [
-        (start > first).then(|| page_button(0, Glyph::Left, start - 1)),
+        (start > first && table.shown_columns(&(first..=start - 1)).next().is_some())
+            .then(|| page_button(0, Glyph::Left, start - 1)),
         (end < last).then(|| page_button(1, Glyph::Right, table.page_end(end + 1))),
     ]
     .map(Option::unwrap_or_default);
@@ -131,20 +139,30 @@ pub fn Log(props: &Props) -> Html {
             { table.render(&columns) }
         </div>
     };
-    let Some(protocol) = table.protocol else {
+    if props.place == LogPlace::Lesson {
         return html! { <>{ picture }{ table.render_legend(&columns) }{ for pager }</> };
-    };
+    }
+    let onpointerleave = table
+        .protocol
+        .map(|protocol| protocol.on_inspect.reform(|_| None));
     html! {
-        <div class="panel log" data-rows={logs.len().to_string()} onpointerleave={protocol.on_inspect.reform(|_| None)}>
+        <section class="panel log" data-density="compact" data-rows={logs.len().to_string()} aria-label={strings.title} {onpointerleave}>
             <header class="panel__head">
-                <h3 class="panel__title">{ render_glossary_term(FieldTerm::Log, strings.title) }</h3>
+                <h2 class="panel__title">{ render_glossary_term(FieldTerm::Log, strings.title) }</h2>
                 <span class="grow" />
-                if end < last { <Button variant={Variant::Quiet} onclick={turn_to.reform(|_| None)}>{ strings.newest }</Button> }
+                if end < last && shows_protocol { <Button variant={Variant::Quiet} onclick={turn_to.reform(|_| None)}>{ strings.newest }</Button> }
                 <>{ for pager }</>
-                { render_maximize_button(pane, PanelId::Log, strings.title) }
+                if shows_protocol { { render_maximize_button(pane, PanelId::Log, strings.title) } }
+                { render_close_side_button(pane, strings.title) }
             </header>
             { picture }
-            { protocol.render_detail(&cluster) }
-        </div>
+            if let Some(protocol) = table.protocol {
+                { protocol.render_detail(&cluster) }
+            } else if table.shown_columns(&columns).next().is_none() {
+                <p class="log-empty">{ strings.no_writes }</p>
+            } else {
+                { table.render_legend(&columns) }
+            }
+        </section>
     }
 }

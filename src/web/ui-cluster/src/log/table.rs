@@ -14,6 +14,7 @@ use session::{
 };
 use ui_base::{
     drawing::{
+        formatting::shorten_key,
         geometry::{Size, text::mono_width},
         spotlight::Spotlight,
     },
@@ -30,12 +31,22 @@ const TERM_WIDTH: f64 = 54.0;
 const PROGRESS_WIDTH: f64 = 130.0;
 const HEADER_HEIGHT: f64 = 22.0;
 const ROW_HEIGHT: f64 = 43.0;
+const NARROW_WIDTH: f64 = 420.0;
+const NARROW_LABEL_CHARS: usize = 10;
 const FRAME_WIDTH: f64 = 8.0;
-/// The width from which the Workbench has a column for the leader's view of each follower.
+/// The width from which the protocol has a column for the leader's view of each follower.
 const PROGRESS_SHOWN_FROM: f64 = 560.0;
 
 /// Bootstrap entries have term 1, so the first election is for term 2.
 const FIRST_LEADER_TERM: u64 = 2;
+
+fn is_startup(entry: &LogEntry) -> bool {
+    entry.term.0 <= FIRST_LEADER_TERM
+        && matches!(
+            entry.action,
+            EntryAction::Other | EntryAction::Membership | EntryAction::NewLeader
+        )
+}
 
 /// Returns how many columns of these widths fit, which is at least one.
 fn count_fitting(widths: &mut dyn Iterator<Item = f64>, mut available: f64) -> u64 {
@@ -52,8 +63,9 @@ pub(super) struct Table<'a> {
     pub logs: &'a [LogTail],
     pub spotlight: &'a Spotlight,
     pub size: Size,
-    /// The Workbench's details.
     pub protocol: Option<&'a Protocol>,
+    /// Whether to leave out the columns with only etcd's own bookkeeping.
+    pub hides_internal: bool,
 }
 
 impl Table<'_> {
@@ -73,13 +85,6 @@ impl Table<'_> {
     /// Returns the first index after the cluster's startup, or else the last one. A highlighted entry
     /// counts too, and the entry before is kept for context.
     pub(super) fn first_relevant_index(&self) -> u64 {
-        let is_startup = |entry: &LogEntry| {
-            entry.term.0 <= FIRST_LEADER_TERM
-                && matches!(
-                    entry.action,
-                    EntryAction::Other | EntryAction::Membership | EntryAction::NewLeader
-                )
-        };
         let relevant = self
             .entries()
             .filter(|entry| !is_startup(entry) || self.spot(entry).is_some());
@@ -101,7 +106,7 @@ impl Table<'_> {
         self.size.h < HEADER_HEIGHT + self.logs.len() as f64 * ROW_HEIGHT
     }
 
-    /// Whether a cell shows only its entry's term. The Workbench describes an entry on request.
+    /// Whether a cell shows only its entry's term. The protocol describes an entry on request.
     pub(super) fn is_compact(&self) -> bool {
         self.logs.len() > MAX_MEMBERS_WITH_LABELS || (self.protocol.is_some() && self.is_low())
     }
@@ -115,15 +120,54 @@ impl Table<'_> {
         self.protocol.filter(|_| self.size.w >= PROGRESS_SHOWN_FROM)
     }
 
+    /// Beside the cluster, a label is shorter, so that several entries fit.
+    fn label(&self, entry: &LogEntry) -> (String, &'static str) {
+        let (label, tint) = entry_label_and_tint(entry, self.pane);
+        let label = match &entry.action {
+            _ if self.size.w > NARROW_WIDTH || !self.is_in_panel() => label,
+            _ if label.chars().count() <= NARROW_LABEL_CHARS => label,
+            EntryAction::Put { key, .. } if label.starts_with("put ") => {
+                format!("put {}", shorten_key(key, 7))
+            }
+            EntryAction::Delete { key } if label.starts_with("del ") => {
+                format!("del {}", shorten_key(key, 7))
+            }
+            EntryAction::Grant { letter, .. } if label.starts_with("grant ") => {
+                format!("grant {letter}")
+            }
+            _ => label,
+        };
+        (label, tint)
+    }
+
+    fn is_in_panel(&self) -> bool {
+        self.hides_internal || self.protocol.is_some()
+    }
+
+    fn is_hidden(&self, index: u64) -> bool {
+        let mut column = self.entries().filter(|entry| entry.index.0 == index);
+        self.hides_internal
+            && column.all(|entry| is_startup(entry) || entry.action == EntryAction::Other)
+    }
+
+    pub(super) fn shown_columns(&self, columns: &RangeInclusive<u64>) -> impl Iterator<Item = u64> {
+        columns.clone().filter(|index| !self.is_hidden(*index))
+    }
+
     fn column_width(&self, index: u64) -> f64 {
+        if self.is_hidden(index) {
+            return 0.0;
+        }
         if self.is_compact() {
             return (self.size.w * 0.06)
                 .clamp(if self.protocol.is_some() { 34.0 } else { 22.0 }, 48.0)
                 + 4.0;
         }
-        let width = |entry| mono_width(entry_label_and_tint(entry, self.pane).0.trim_end(), 13.0);
+        let width = |entry| mono_width(self.label(entry).0.trim_end(), 13.0);
         let column = self.entries().filter(|entry| entry.index.0 == index);
-        column.map(width).fold(52.0, f64::max) + 22.0 + if self.is_low() { TERM_WIDTH } else { 0.0 }
+        column.map(width).fold(52.0, f64::max)
+            + if self.is_in_panel() { 12.0 } else { 22.0 }
+            + if self.is_low() { TERM_WIDTH } else { 0.0 }
     }
 
     fn count_columns(&self, indexes: &mut dyn Iterator<Item = u64>) -> u64 {
@@ -162,7 +206,7 @@ impl Table<'_> {
             <table role={self.protocol.map(|_| "grid")} aria-label={self.protocol.map(|_| strings.title)}>
                 <thead><tr>
                     <th scope="col">{ strings.index }</th>
-                    <>{ for columns.clone().map(header) }</>
+                    <>{ for self.shown_columns(columns).map(header) }</>
                     { self.progress().map(|protocol| protocol.render_progress_header(self.cluster)) }
                 </tr></thead>
                 <tbody>{ for self.logs.iter().map(|log| self.render_row(log, columns)) }</tbody>
@@ -201,7 +245,7 @@ impl Table<'_> {
         html! {
             <tr>
                 <th scope="row">{ self.cluster.member_name(log.member) }<small data-down={is_down.to_string()}>{ self.describe_member(log.member) }</small></th>
-                <>{ for columns.clone().map(|index| self.render_cell(log, index)) }</>
+                <>{ for self.shown_columns(columns).map(|index| self.render_cell(log, index)) }</>
                 { self.progress().map(|protocol| protocol.render_progress(log.member)) }
             </tr>
         }
@@ -210,9 +254,7 @@ impl Table<'_> {
     fn render_cell(&self, log: &LogTail, index: u64) -> Html {
         let (strings, member) = (self.pane.words.log(), &self.cluster.members[log.member]);
         let entry = log.entries.iter().find(|entry| entry.index.0 == index);
-        let (label, tint) = entry
-            .map(|entry| entry_label_and_tint(entry, self.pane))
-            .unzip();
+        let (label, tint) = entry.map(|entry| self.label(entry)).unzip();
         let text = label.filter(|_| !self.is_compact()).unwrap_or_default();
         let content = entry.map(|entry| {
             let term = if self.is_compact() { entry.term.0.to_string() } else { (strings.term)(entry.term.0) };
@@ -241,7 +283,7 @@ impl Table<'_> {
         let mut tints = Vec::new();
         for entry in self
             .entries()
-            .filter(|entry| columns.contains(&entry.index.0))
+            .filter(|entry| columns.contains(&entry.index.0) && !self.is_hidden(entry.index.0))
         {
             let (_, tint) = entry_label_and_tint(entry, self.pane);
             if !tints.contains(&tint) {

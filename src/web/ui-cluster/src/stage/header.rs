@@ -5,8 +5,10 @@ use yew::prelude::*;
 
 use super::legend;
 use crate::{
-    checks,
-    diagram::{message_glyph::render_message_glyph, overlay::Overlay},
+    diagram::{
+        message_glyph::render_message_glyph, messages_switch::render_messages_switch,
+        overlay::Overlay,
+    },
     i18n::ClusterStrings as _,
 };
 use session::view::{Cluster, MessageKind};
@@ -33,11 +35,11 @@ fn render_message_legend_item(kind: MessageKind, name: &'static str, lost: bool)
 pub fn render_stage_header(pane: &PanelProps, view: &Cluster, open: Overlay) -> Html {
     let (host, app_strings) = (&pane.host, pane.words);
     let strings = app_strings.stage();
-    let [label, rules] = app_strings.rules().title;
     let open = matches!(open, Overlay::PartitionDialog(_));
     html! {
         <header class="panel__head">
-            <h2 class="panel__title">{ app_strings.app.cluster }</h2>
+            <h2 class="unseen">{ app_strings.app.cluster }</h2>
+            { render_messages_switch(pane, true) }
             <ul class="key" aria-hidden="true">
                 { render_message_legend_item(MessageKind::Append, "MsgApp", false) }
                 { render_message_legend_item(MessageKind::AppendResponse, "MsgAppResp", false) }
@@ -58,11 +60,6 @@ pub fn render_stage_header(pane: &PanelProps, view: &Cluster, open: Overlay) -> 
                     { strings.heal_all }
                 </button>
             }
-            <button type="button" class="button button--quiet" data-act="rules"
-                title={rules}
-                onclick={checks::rule_switches_handler(host)}>
-                { label }
-            </button>
             <Button variant={Variant::Quiet} target={Target::Dialog(legend::ID)}>
                 { strings.legend }
             </Button>

@@ -1,4 +1,4 @@
-//! Renders the Workbench's links, members and messages at one moment, as a pure function of the cluster view and the
+//! Renders the protocol's links, members and messages at one moment, as a pure function of the cluster view and the
 //! layout.
 
 use std::rc::Rc;

@@ -1,4 +1,4 @@
-//! The layer of detail that the Workbench puts on the cluster picture: terms, indexes, every Raft
+//! The layer of detail that *Messages* puts on the cluster picture: terms, indexes, every Raft
 //! message, the cut gesture and keyboard control.
 //!
 //! A fault that is injected here is entered as a `sim` command, so it is recorded as session input and
@@ -37,7 +37,7 @@ use ui_host::{
     host::{Host, motion::AnimationFrame},
 };
 
-/// The size of the Workbench's picture that is assumed in tests, and until the panel has been measured.
+/// The size of the picture that is assumed in tests, and until the panel has been measured.
 pub const DEFAULT_SIZE: Size = Size::new(640.0, 230.0);
 
 /// Pointer state that persists across renders without triggering one.

@@ -1,4 +1,4 @@
-//! Adds the Workbench's detail to a member: its caption, timer ring, fault badges and menu button.
+//! Adds the protocol's detail to a member: its caption, timer ring, fault badges and menu button.
 
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! Decides which changes of the cluster render the Workbench's picture again. The per-frame animation
+//! Decides which changes of the cluster render the protocol's picture again. The per-frame animation
 //! covers the others.
 
 use std::rc::Rc;

@@ -9,8 +9,6 @@ ui_base::texts! {
     lessons: &'static str = "Lessons", "课程";
     puzzles: &'static str = "Puzzles", "闯关";
     narration: &'static str = "What happened", "发生了什么";
-    /// The button that switches from the Workbench to the Learn view.
-    simple_view: &'static str = "Simple view", "简洁视图";
     /// The name of the other language, in that language.
     other_language: &'static str = "中文", "EN";
 

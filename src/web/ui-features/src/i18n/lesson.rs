@@ -8,9 +8,6 @@ ui_base::texts! {
     /// The labels that lessons share with the panels.
     labels: &'static Labels = &labels::EN, &labels::ZH;
 
-    /// The button that collapses the lesson panel.
-    collapse: &'static str = "Collapse lessons", "收起课程";
-
     /// Announced when the last step is done.
     complete: &'static str = "Lesson complete.", "本课已完成。";
 

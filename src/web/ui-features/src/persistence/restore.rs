@@ -84,7 +84,7 @@ pub(super) fn start_restore(host: &Host, text: &str, mode: RestoreMode) {
 }
 
 fn replay_sessions(host: &Host, text: &str, mode: RestoreMode) {
-    let before_first_render = host.session_id() == 0 && !browser::element_exists(".app, .learn");
+    let before_first_render = host.session_id() == 0 && !browser::element_exists(".learn");
     let mut scripts = split_sessions(text);
     scripts.reverse();
     let text = scripts.pop().unwrap_or_default();

@@ -16,7 +16,7 @@ use ui_host::host::{Host, Session};
 pub fn current(host: &Host) -> Screen {
     let requested = host.screen_request().filter(|screen| match screen {
         Screen::Start => false,
-        Screen::Tour { .. } | Screen::Playground | Screen::Catalog => host.mode() == Mode::Learn,
+        Screen::Tour { .. } | Screen::Playground => host.mode() == Mode::Learn,
         _ => true,
     });
     requested
@@ -24,10 +24,10 @@ pub fn current(host: &Host) -> Screen {
         .unwrap_or_else(|| session_screen(host))
 }
 
-/// Returns the tab of the Learn view that the current screen belongs to.
+/// Returns the tab that the current screen belongs to.
 pub fn current_tab(host: &Host) -> Tab {
     match current(host) {
-        _ if host.mode() == Mode::Workbench => Tab::Lessons,
+        Screen::Start if host.mode() == Mode::Workbench => Tab::Playground,
         Screen::Custom if host.read(tab::custom_tour_style_lesson).is_some() => Tab::Tour,
         screen => Tab::of(&screen).unwrap_or(Tab::Tour),
     }
@@ -36,14 +36,12 @@ pub fn current_tab(host: &Host) -> Tab {
 /// Returns the tab that the header highlights. A challenge stays under the tab that it was opened in.
 pub fn highlighted_tab(host: &Host) -> Tab {
     match current(host) {
-        Screen::Challenge(_) if host.mode() == Mode::Learn && challenge::is_from_puzzles(host) => {
-            Tab::Puzzles
-        }
+        Screen::Challenge(_) if challenge::is_from_puzzles(host) => Tab::Puzzles,
         _ => current_tab(host),
     }
 }
 
-/// Returns what the Learn view's *Share* button shares. Homework has none, because its session is the solution.
+/// Returns what the *Share* button shares. Homework has none, because its session is the solution.
 pub fn shared_view(host: &Host) -> Option<SharedView> {
     let is_homework = || {
         host.read(LessonVersion::of)
@@ -52,6 +50,7 @@ pub fn shared_view(host: &Host) -> Option<SharedView> {
     Some(match current(host) {
         Screen::Homework(_) => return None,
         Screen::Custom | Screen::Playground if is_homework() => return None,
+        Screen::Start if host.mode() == Mode::Workbench => SharedView::Workbench,
         Screen::Playground => SharedView::Learn(Screen::Playground),
         Screen::Start if tab::has_typed_on_first_screen(host) => {
             SharedView::Learn(Screen::Playground)
@@ -80,8 +79,8 @@ fn session_screen(host: &Host) -> Screen {
     }
 }
 
-/// Returns the screen of the lesson, article or challenge that the active session belongs to. The Learn view
-/// plays a lesson with stages in its Tour tab instead.
+/// Returns the screen of the lesson, article or challenge that the active session belongs to. A lesson
+/// with stages plays in the Tour tab instead.
 pub(super) fn activity_screen(host: &Host) -> Option<Screen> {
     let Some(version) = host.read(LessonVersion::of) else {
         return match host.read(ArticleChecker::article_text_of) {
@@ -95,7 +94,7 @@ pub(super) fn activity_screen(host: &Host) -> Option<Screen> {
         LessonSource::Own(_) => {
             let is_staged =
                 || super::library::cached(&version).is_some_and(|lesson| lesson.has_stages());
-            (host.mode() == Mode::Workbench || !is_staged()).then_some(Screen::Custom)
+            (!is_staged()).then_some(Screen::Custom)
         }
         LessonSource::Course(name) if player::load_answers(&version).is_some() => {
             Some(Screen::Homework(name.clone()))
@@ -109,7 +108,6 @@ pub(super) fn activity_screen(host: &Host) -> Option<Screen> {
 pub fn update_url(host: &Host) {
     let screen = match current(host) {
         _ if host.screen_request().is_some() || host.screen_error().is_some() => return,
-        Screen::Catalog if host.mode() == Mode::Workbench => session_screen(host),
         screen => screen,
     };
     let lacks_player = match screen {

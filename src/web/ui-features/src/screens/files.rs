@@ -9,9 +9,9 @@ use super::{
     my_work::{self, archive},
     navigation::{self, words},
 };
-use crate::{i18n::FeatureStrings as _, persistence::database_copy, presentation};
+use crate::{i18n::FeatureStrings as _, persistence::database_copy};
 use article::ArticleChecker;
-use ui_base::platform::{browser, file_upload, route::Mode};
+use ui_base::platform::file_upload;
 use ui_host::{
     host::{Host, Session, links},
     snapshot_viewer,
@@ -48,9 +48,6 @@ pub(super) fn text_drop_handler(host: &Host) -> Callback<DragEvent> {
 pub(super) fn use_dropped_files(host: &Host) {
     let host = host.clone();
     use_effect_with((), move |()| {
-        if let Some(files) = file_upload::PENDING_FILES.take() {
-            open_file(&host, files);
-        }
         let listener = file_upload::listen_for_dropped_files(move |files| open_file(&host, files));
         move || drop(listener)
     });
@@ -60,11 +57,6 @@ async fn read_start_as_text(file: &JsValue) -> String {
     let start = file_upload::read_start(file, SNIFFED_BYTES).await;
     let start = String::from_utf8_lossy(start.as_deref().unwrap_or_default()).into_owned();
     start.trim_start_matches('\u{feff}').to_owned()
-}
-
-/// Whether a file is a session script, which either view can show.
-pub async fn is_script_file(file: &JsValue) -> bool {
-    is_session_script(&read_start_as_text(file).await)
 }
 
 /// Opens a file that the user chose. Text is opened according to its content, and anything else
@@ -144,21 +136,11 @@ pub(super) fn open_text(host: &Host, name: &str, text: &str) {
     }
 }
 
-/// Opens a program in the Workbench's editor, without making the Workbench the default view.
+/// Opens a program in the playground's editor.
 pub(super) fn open_go_program(host: &Host, name: &str, source: String) {
+    crate::tab::Tab::Playground.select(host);
     program::import_program(host, name, &source);
-    host.notify_changed();
-    if host.mode() == Mode::Workbench {
-        return program::reveal_editor(host);
-    }
-    presentation::set_on(false);
-    host.set_mode(Mode::Workbench);
-    let host = host.clone();
-    spawn_local(async move {
-        // The Workbench's panels have to be rendered first.
-        browser::sleep_ms(0).await;
-        program::reveal_editor(&host);
-    });
+    program::reveal_editor(host);
 }
 
 /// Opens an article in a session of its own, where its commands are checked against the

@@ -1,5 +1,4 @@
-//! What every screen is given, and the frame that it draws itself in: a page of the Learn view, or the
-//! Workbench's lesson panel.
+//! What every screen is given, and the frame that it draws itself in.
 
 use std::rc::Rc;
 
@@ -21,14 +20,9 @@ use crate::{
 use lesson::Reference;
 use session::play::Progress;
 use ui_base::{
-    command::UiCommand,
-    components::{Button, Variant},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
-    platform::{
-        announce, browser,
-        route::{Mode, Screen},
-    },
+    platform::{announce, browser, route::Screen},
 };
 use ui_host::{PanelProps, host::StableHost};
 
@@ -47,8 +41,6 @@ pub(super) struct Context {
     /// Changes whenever a screen is opened, even the same one again.
     pub page_id: u32,
     pub progress_version: u32,
-    /// Whether this is the Learn view, not the Workbench.
-    pub is_in_learn: bool,
     pub is_presenting: bool,
     pub place: Option<Place>,
     /// Whether the app has finished its first renders, so that less urgent content can be added.
@@ -69,7 +61,6 @@ impl Context {
             session_id: host.session_id(),
             page_id: host.page_id(),
             progress_version: SavedProgress::version(),
-            is_in_learn: host.mode() == Mode::Learn,
             is_presenting: browser::is_presenting(),
             place: Place::current(),
             is_startup_complete: host.is_startup_complete(),
@@ -128,14 +119,10 @@ impl Context {
 pub(super) struct Frame<'a> {
     /// The title of the browser's tab, without the app's name.
     pub title: &'a str,
-    /// Whether the Learn view shows the cluster and the terminal beside the screen.
+    /// Whether the cluster and the terminal are beside the screen.
     pub has_cluster: bool,
     /// Whether this is the catalog, or a page with its own way back. It needs no button to the catalog.
     pub is_catalog: bool,
-    /// Where the Workbench's *Lessons* button leads, if not to the catalog.
-    pub parent: Option<Screen>,
-    /// Whether the Workbench's header has a button that returns to the user's own session.
-    pub can_leave: bool,
     /// The latest news for screen readers.
     pub announcement: String,
 }
@@ -153,23 +140,17 @@ impl Frame<'_> {
             </button>
         };
         let panel = html! {
-            <aside class={classes!("lesson", (!context.is_in_learn).then_some("panel"))} aria-label={words.app.lesson} data-testid="story"
-                data-density={(!context.is_in_learn).then_some("compact")}
+            <aside class="lesson" aria-label={words.app.lesson} data-testid="story"
                 ondragover={files::allow_drop}
                 ondrop={files::text_drop_handler(&context.host.0)}>
                 <PageTitle text={words.page_title(self.title)} />
-                if !context.is_in_learn {
-                    <div class="panel__head">{ self.render_header(context) }</div>
-                } else if !self.is_catalog {
+                if !self.is_catalog {
                     <>{ Top { label: back, ..Top::default() }.render() }</>
                 }
                 { context.render_error() }{ body }
                 { render_announcement(self.announcement) }
             </aside>
         };
-        if !context.is_in_learn {
-            return panel;
-        }
         html! {
             <main data-page={(!self.has_cluster).to_string()}>
                 { panel }
@@ -178,30 +159,6 @@ impl Frame<'_> {
                         seen={Rc::<Progress>::default()} is_presenting={context.is_presenting} />
                 }
             </main>
-        }
-    }
-
-    /// Renders the Workbench's header: the title or catalog button, and the button that hides the panel.
-    fn render_header(&self, context: &Context) -> Html {
-        let strings = context.words.lesson();
-        let onclick = match self.is_catalog {
-            true => context.shows_session(),
-            false => context.opens(self.parent.clone().unwrap_or(Screen::Catalog)),
-        };
-        html! {
-            <>
-                if context.has_activity || !self.is_catalog {
-                    <Button variant={Variant::Quiet} icon={Glyph::Book} is_pressed={self.is_catalog} {onclick}>{ strings.lessons }</Button>
-                } else {
-                    <h2 class="panel__title">{ context.words.app.lesson }</h2>
-                }
-                <span class="grow" />
-                if self.can_leave { <Button variant={Variant::Quiet} onclick={context.leaves_activity()}>{ strings.leave }</Button> }
-                <button class="icon-button fold" aria-label={strings.collapse} title={strings.collapse} aria-description=""
-                    aria-keyshortcuts={UiCommand::TOGGLE_LESSON.shortcut()} onclick={context.host.0.on_click(UiCommand::TOGGLE_LESSON)}>
-                    { icon(Glyph::Left) }
-                </button>
-            </>
         }
     }
 }

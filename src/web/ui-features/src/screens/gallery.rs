@@ -68,7 +68,7 @@ pub(super) fn GalleryScreen(context: &Context) -> Html {
     let swatch = |name: &'static str| html! { <span><i data-color={name} />{ name }</span> };
     let body = html! {
         <div class="gallery" lang="en" data-density={DENSITIES[*density].to_lowercase()}>
-            <Page test_id="gallery" is_in_panel={!context.is_in_learn} heading="Components" {guide}
+            <Page test_id="gallery" heading="Components" {guide}
                 text="Seven text styles, one spacing scale, three radii and three densities.">
                 <div class="cards cards--wide">
                     { card("Button and IconButton", render_buttons()) }

@@ -3,7 +3,7 @@
 use gloo::events::EventListener;
 use yew::prelude::*;
 
-use super::navigation::{open, reveal_lesson_panel};
+use super::navigation::open;
 use lesson::DISABLED_RULE_SUFFIX;
 use ui_base::platform::{browser, focus, route::Screen};
 use ui_host::{errors, host::Host};
@@ -27,7 +27,6 @@ pub(super) fn use_error_and_lesson_links(host: &Host) {
                     named.and_then(|named| named.get_attribute(errors::ERROR_ATTRIBUTE))
                 {
                     open(&host, Screen::Error(name));
-                    reveal_lesson_panel(&host);
                 }
                 let rule =
                     target.and_then(|target| focus::closest(&target, DATA_LOSS_LINK_SELECTOR));
@@ -40,7 +39,6 @@ pub(super) fn use_error_and_lesson_links(host: &Host) {
                             Some(usize::MAX),
                         ),
                     );
-                    reveal_lesson_panel(&host);
                 }
             })
         });

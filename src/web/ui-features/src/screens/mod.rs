@@ -34,35 +34,39 @@ use crate::{
     glossary_popover::GlossaryPopover, i18n::FeatureStrings as _,
 };
 pub use current::{current, current_tab, highlighted_tab, shared_view, update_url};
-pub use files::{is_script_file, open_file};
+pub use files::open_file;
 pub use frame::PageTitle;
 use frame::{Context, Frame};
 pub use my_work::archive::render_export_button;
 pub use navigation::{open, open_url, select_tab};
 pub use pictures::lesson_clients;
 pub use player::detour_note;
-use ui_base::{
-    command::{Layout, PanelId},
-    drawing::memo::AlwaysEqual,
-    platform::route::Screen,
+use ui_base::{drawing::memo::AlwaysEqual, i18n::Strings, platform::route::Screen};
+use ui_host::{
+    PanelProps,
+    host::{Host, Session, StableHost},
 };
-use ui_host::{PanelProps, host::Session};
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     pub pane: PanelProps,
     /// Panel props that don't change on every simulation event.
     pub stable_pane: PanelProps,
+    /// Whether one of the playground's panels covers the screen. Its lesson goes on.
+    pub is_hidden: bool,
 }
 
-/// Shows the current screen: as the Learn view's main area, or in the Workbench's lesson panel.
+/// Shows the current screen.
 #[component]
-pub fn Outlet(Props { pane, stable_pane }: &Props) -> Html {
+pub fn Outlet(
+    Props {
+        pane,
+        stable_pane,
+        is_hidden,
+    }: &Props,
+) -> Html {
     let context = Context::new(stable_pane);
-    let is_hidden = use_context::<Layout>().is_some_and(|layout| !layout.shows(PanelId::Lesson));
     let lesson = player::use_active_lesson(&pane.host);
-    files::use_dropped_files(&pane.host);
-    links::use_error_and_lesson_links(&pane.host);
     let host = pane.host.clone();
     use_effect(move || {
         if host.screen_request().is_none() && navigation::take_focus_request() {
@@ -70,15 +74,14 @@ pub fn Outlet(Props { pane, stable_pane }: &Props) -> Html {
         }
     });
     let screen = match current(&pane.host) {
-        // The catalog is long, and its code loads after startup.
-        Screen::Start if is_hidden => Frame::default().render(&context, Html::default()),
+        _ if *is_hidden => Html::default(),
         screen => render_screen(screen, context.clone(), lesson),
     };
     // Always render two children. If their number changed, Yew would recreate the others.
     html! {
         <>
             { screen }
-            { if context.is_startup_complete { render_deferred_parts(&context) } else { Html::default() } }
+            { if context.is_startup_complete { render_glossary(&context.host.0, context.words) } else { Html::default() } }
         </>
     }
 }
@@ -122,27 +125,40 @@ fn render_screen(screen: Screen, context: Context, lesson: player::ActiveLesson)
     }
 }
 
-/// Renders the menu's dialogs and the glossary popover. They are rendered late, because their code
-/// is in the part of the wasm binary that loads after startup.
-fn render_deferred_parts(context: &Context) -> Html {
-    let [text_host, file_host, lesson_host] = std::array::from_fn(|_| context.host.0.clone());
+/// Renders the popover that defines a term, and links to the lesson about it.
+pub fn render_glossary(host: &Host, words: &'static Strings) -> Html {
+    let host = host.clone();
+    let learn = AlwaysEqual(Callback::from(move |name: String| {
+        open(&host, Screen::lesson(&name, None));
+    }));
+    html! { <GlossaryPopover {words} heads={library::summaries()} {learn} /> }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct OpenersProps {
+    pub host: StableHost,
+    pub words: &'static Strings,
+    pub is_startup_complete: bool,
+}
+
+/// Opens dropped files, links to errors and lessons, and the menu's dialogs, on any screen. The dialogs are
+/// rendered late, because their code is in the part of the wasm binary that loads after startup.
+#[component]
+pub fn Openers(props: &OpenersProps) -> Html {
+    let StableHost(host) = &props.host;
+    files::use_dropped_files(host);
+    links::use_error_and_lesson_links(host);
+    let [text_host, file_host] = std::array::from_fn(|_| host.clone());
     let text = AlwaysEqual(Callback::from(move |text: String| {
         files::open_text(&text_host, "", &text);
-        navigation::reveal_lesson_panel(&text_host);
     }));
     let file = AlwaysEqual(Callback::from(move |file| {
         files::open_file(&file_host, file);
-        navigation::reveal_lesson_panel(&file_host);
-    }));
-    let learn = AlwaysEqual(Callback::from(move |name: String| {
-        open(&lesson_host, Screen::lesson(&name, None));
-        navigation::reveal_lesson_panel(&lesson_host);
     }));
     html! {
-        <>
-            <OpenArticleDialog words={context.words} {text} {file} />
-            <crate::share::OfflineDialog words={context.words} />
-            <GlossaryPopover words={context.words} heads={library::summaries()} {learn} />
-        </>
+        if props.is_startup_complete {
+            <OpenArticleDialog words={props.words} {text} {file} />
+            <crate::share::OfflineDialog words={props.words} />
+        }
     }
 }

@@ -15,7 +15,7 @@ use crate::{
 use playground_logic::scene::PlaygroundScene;
 use session::sheet::Sheet;
 use ui_base::{
-    command::{LayoutCommand, PanelId},
+    command::LayoutCommand,
     components::Target,
     i18n::{Language, Strings},
     platform::{
@@ -61,8 +61,6 @@ pub(super) fn load_failed() -> String {
 /// Fetches what a screen needs, and switches to its session if it has one.
 async fn prepare(host: Host, screen: Screen, origin: Origin) -> Prepared {
     match screen {
-        // The Workbench's URL does not say whether its catalog is open.
-        Screen::Catalog if origin != Origin::Link && host.mode() == Mode::Workbench => Ok(None),
         Screen::Editor { from_session } => Ok(Some(editor::prepare(
             &host,
             from_session && origin != Origin::History,
@@ -87,10 +85,8 @@ async fn prepare(host: Host, screen: Screen, origin: Origin) -> Prepared {
 
 /// Opens a screen as a link within the app does. The current one stays until the new one is ready.
 pub fn open(host: &Host, screen: Screen) {
-    // Expanding removes the focused button. A screen that is ready by then takes the focus in the same
-    // render, so that a screen reader does not announce the prompt in between.
+    host.dispatch(LayoutCommand::Unmaximize);
     open_from(host, screen, Origin::Link);
-    host.dispatch(LayoutCommand::OpenLessons);
 }
 
 fn open_from(host: &Host, screen: Screen, origin: Origin) {
@@ -145,20 +141,12 @@ pub(super) fn spawn_opening(
 }
 
 fn show(host: &Host, page: Option<Screen>, takes_focus: bool) {
-    if matches!(
-        page,
-        Some(Screen::Puzzle(_) | Screen::Plan(_) | Screen::GradeBook | Screen::MyWork)
-    ) {
-        host.set_mode(Mode::Learn);
+    match page {
+        Some(Screen::Puzzle(_)) => Tab::Puzzles,
+        None if host.read(tab::custom_tour_style_lesson).is_some() => Tab::Tour,
+        _ => Tab::Lessons,
     }
-    if host.mode() == Mode::Learn {
-        match page {
-            Some(Screen::Puzzle(_)) => Tab::Puzzles,
-            None if host.read(tab::custom_tour_style_lesson).is_some() => Tab::Tour,
-            _ => Tab::Lessons,
-        }
-        .select(host);
-    }
+    .select(host);
     SHOULD_FOCUS_HEADING.set(takes_focus);
     // Without a lesson, the catalog is the session's own screen. It then gives way to a lesson from a link.
     host.set_page(page.filter(|page| *page != Screen::Catalog || activity_screen(host).is_some()));
@@ -166,7 +154,6 @@ fn show(host: &Host, page: Option<Screen>, takes_focus: bool) {
 
 /// Shows the lesson, challenge or article of the active session, or else the catalog.
 pub(super) fn show_session(host: &Host) {
-    host.dispatch(LayoutCommand::OpenLessons);
     show(host, None, true);
 }
 
@@ -175,10 +162,7 @@ pub(super) fn show_opened_script(host: &Host) {
     if activity_screen(host).is_some() || host.read(tab::custom_tour_style_lesson).is_some() {
         return show_session(host);
     }
-    if host.mode() == Mode::Learn {
-        Tab::Playground.select(host);
-    }
-    host.set_page(None);
+    Tab::Playground.select(host);
 }
 
 /// Switches to a session that satisfies `is_target`, unless the active one does. Calls `new` if none is open.
@@ -213,12 +197,7 @@ pub(super) fn leave_activity(host: &Host) {
     }
 }
 
-/// Brings the Workbench's lesson panel into view. Phones show the cluster by default.
-pub(super) fn reveal_lesson_panel(host: &Host) {
-    host.dispatch(LayoutCommand::ShowPanel(PanelId::Lesson));
-}
-
-/// Does what a click on a tab of the Learn view does.
+/// Does what a click on a tab does.
 pub fn select_tab(host: &Host, tab: Tab) {
     match (super::current_tab(host), tab) {
         (Tab::Lessons, Tab::Lessons) | (_, Tab::Puzzles) => show(host, Some(tab.screen()), false),
@@ -254,6 +233,9 @@ pub fn open_url(host: &Host) {
             return tab::open_tour_at(host, stage);
         }
         (Mode::Learn, Screen::Start | Screen::Tour { .. }) => return Tab::Tour.select(host),
+        (Mode::Workbench, Screen::Start | Screen::Tour { .. } | Screen::Playground) => {
+            return host.set_page(None);
+        }
         (Mode::Learn, Screen::Custom) if host.read(tab::custom_tour_style_lesson).is_some() => {
             return Tab::Tour.select(host);
         }
@@ -262,14 +244,6 @@ pub fn open_url(host: &Host) {
         }
         (_, screen) => screen,
     };
-    let has_content = !matches!(
-        screen,
-        Screen::Start | Screen::Tour { .. } | Screen::Playground
-    );
-    // A URL with the `view` parameter asks for one panel only.
-    if has_content && !route.has(Param::View) && !is_resumed {
-        reveal_lesson_panel(host);
-    }
     open_from(
         host,
         screen,

@@ -173,7 +173,7 @@ fn report_copy(is_copied: bool, success_message: &str, strings: &'static Strings
 }
 
 /// Generates the link and returns the new dialog state. A link that is short enough is copied to
-/// the clipboard. The Workbench also puts it in the address bar, where the Learn view keeps its screen.
+/// the clipboard. With `Mode::Workbench` it also goes into the address bar, which otherwise names the screen.
 async fn create_and_copy_link(
     host: Host,
     shared: SharedSession,

@@ -6,7 +6,7 @@ use ui_base::platform::route::{Mode, Route, Screen};
 /// What the *Share* button shares.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SharedView {
-    /// The session, in the Workbench. A link that names no view opens there.
+    /// The session, with the Workbench's shells and clock. A link that names no mode opens so.
     Workbench,
     /// The session, on this screen of the Learn view.
     Learn(Screen),

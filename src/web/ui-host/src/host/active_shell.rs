@@ -8,8 +8,22 @@ use ui_base::go;
 /// Its first line is the shell's name. Earlier releases stored a second shell on the next line.
 const PANEL_STATE_KEY: &str = "terminal";
 
+/// It is not empty once the user has opened a shell in the playground.
+const OPENED_STATE_KEY: &str = "shells";
+
+pub fn has_opened_shell(host: &Host) -> bool {
+    !host.panel_state(OPENED_STATE_KEY).is_empty()
+}
+
+/// Has the playground offer a choice of shells from now on.
+pub fn offer_shells(host: &Host) {
+    if host.is_playground_shown() {
+        host.set_panel_state(OPENED_STATE_KEY, "chosen".to_owned());
+    }
+}
+
 /// Returns the name of the shell that the user types in. That is their own, unless they have chosen
-/// another client. The playground offers no choice, and a lesson's client takes no commands while it
+/// another client. The playground offers no choice until the user opens a shell, and a lesson's client takes no commands while it
 /// runs a job.
 pub fn active_shell_name(host: &Host) -> String {
     let stored = host.panel_state(PANEL_STATE_KEY);
@@ -17,7 +31,7 @@ pub fn active_shell_name(host: &Host) -> String {
         let is_available = |name: &&str| {
             let is_taken = host.is_learn_view() && session.is_shell_occupied(name);
             let is_open = session.shell_state(name).is_some() && !session.was_shell_left(name);
-            is_open && !is_taken && !host.is_playground_shown()
+            is_open && !is_taken && !host.has_single_prompt()
         };
         let chosen = stored.lines().next().filter(is_available);
         chosen.unwrap_or_else(|| session.prompt_shell()).to_owned()

@@ -11,18 +11,14 @@ use yew::prelude::*;
 use super::{Host, Input, Seek, Session, Speed, active_shell::select_shell};
 use crate::{
     effect::{
-        AppEffect, ClusterEffect, Effect, GuideAction, Owner, PromptEffect, StoreEffect,
-        WorkbenchEffect,
+        AppEffect, ClusterEffect, Effect, GuideAction, Owner, PlaygroundEffect, PromptEffect,
+        StoreEffect,
     },
     faults,
 };
 use session::view::Landmark;
-use ui_base::{
-    command::{
-        ExplanationPath, InspectorTab, LayoutCommand, PanelId, Splitter, UiCommand, UiState,
-        WindowShape,
-    },
-    platform::route::Mode,
+use ui_base::command::{
+    ExplanationPath, InspectorTab, LayoutCommand, PanelId, Splitter, UiCommand, UiState,
 };
 
 /// A handler's effects, or `None` if its command does not apply in the current state.
@@ -74,7 +70,7 @@ impl Host {
             }
             UiCommand::SuggestPicture(picture) => self.change_ui(|ui| ui.suggest_picture(picture)),
             UiCommand::ChoosePicture(picture) => self.change_ui(|ui| ui.choose_picture(picture)),
-            UiCommand::MoveEdge(splitter, shape, size) => self.move_edge(splitter, shape, size),
+            UiCommand::MoveEdge(splitter, size) => self.move_edge(splitter, size),
             UiCommand::SetEdges(edges) => self.change_ui(|ui| ui.set_edges(edges)),
             UiCommand::Layout(command) => self.change_layout(&command),
             UiCommand::SelectTabAt(index) => self.select_tab_at(index),
@@ -89,10 +85,15 @@ impl Host {
                 self.delegate(Effect::Store(StoreEffect::Preview(text)))
             }
             UiCommand::LeaveFuture => self.leave_future(),
-            UiCommand::OpenGoProgram(text) => self.open_go_program(text),
+            UiCommand::OpenGoProgram(text) => {
+                Some(vec![Effect::App(AppEffect::OpenInPlayground(text))])
+            }
             UiCommand::ShowCompileErrors => self.delegate(Effect::MarkCompileErrors),
             UiCommand::ShowShortcuts => {
-                self.delegate(Effect::Workbench(WorkbenchEffect::ToggleShortcutsDialog))
+                self.delegate(Effect::Playground(PlaygroundEffect::ToggleShortcutsDialog))
+            }
+            UiCommand::OpenLessons => {
+                self.delegate(Effect::Playground(PlaygroundEffect::OpenLessons))
             }
             UiCommand::TogglePlayback => self.toggle_playback(),
             UiCommand::StepForward => self.step_forward(),
@@ -120,24 +121,13 @@ impl Host {
         self.is_shown(effect.owner()).then(|| vec![effect])
     }
 
-    /// Returns `None` unless the Workbench is on the screen. The mode does not tell, because an embedded
-    /// app can show only pictures, and a new mode is rendered later.
-    fn require_workbench(&self) -> Option<()> {
-        (self.ui().mode() == Mode::Workbench && self.is_shown(Owner::Workbench)).then_some(())
+    fn require_playground(&self) -> Option<()> {
+        self.is_shown(Owner::Playground).then_some(())
     }
 
-    /// The Workbench shows an explanation in its Request tab.
     fn explain(&self, path: Option<ExplanationPath>) -> Outcome {
         let path = path.and_then(|path| self.allowed_path(path));
-        let is_open = path.is_some();
-        let mut effects = self.set_explanation(path).then(Vec::new)?;
-        if is_open {
-            effects.extend(
-                self.change_layout(&LayoutCommand::SelectTab(InspectorTab::Request))
-                    .unwrap_or_default(),
-            );
-        }
-        Some(effects)
+        self.set_explanation(path).then(Vec::new)
     }
 
     fn leave_explanation(&self) -> Outcome {
@@ -147,53 +137,41 @@ impl Host {
     }
 
     fn show_editor(&self, is_open: bool) -> Outcome {
-        let has_returned = self.update_ui(|ui| ui.show_program_result(false));
+        let has_returned = self.update_ui(|ui| {
+            ui.show_program_result(false);
+            if is_open != (ui.layout().maximized == Some(PanelId::Editor)) {
+                ui.change_layout(&LayoutCommand::Unmaximize);
+            }
+        });
         (self.set_editor_open(is_open) || has_returned).then(Vec::new)
     }
 
-    fn save_edges(&self) -> Effect {
-        Effect::App(AppEffect::SaveEdges(self.ui().edges().clone()))
+    fn move_edge(&self, splitter: Splitter, size: Option<u32>) -> Outcome {
+        self.update_ui(|ui| ui.move_edge(splitter, size))
+            .then(|| vec![Effect::App(AppEffect::SaveEdges(self.ui().edges().clone()))])
     }
 
-    fn move_edge(&self, splitter: Splitter, shape: WindowShape, size: Option<u32>) -> Outcome {
-        self.update_ui(|ui| ui.move_edge(splitter, shape, size))
-            .then(|| vec![self.save_edges()])
-    }
-
+    /// Closing an explanation can restart the clock.
     fn change_layout(&self, command: &LayoutCommand) -> Outcome {
-        self.require_workbench()?;
-        let (before, edges) = (self.ui().workbench(), self.ui().edges().clone());
-        let mut effects = self.change_ui(|ui| ui.change_layout(command))?;
-        let after = self.ui().workbench();
-        if *self.ui().edges() != edges {
-            effects.push(self.save_edges());
-        }
-        // A URL's view is not the user's choice.
-        if after.panels != before.panels && !matches!(command, LayoutCommand::ShowView(_)) {
-            effects.push(Effect::Workbench(WorkbenchEffect::SavePanels(after.panels)));
-        }
-        if after != before {
-            effects.push(Effect::Workbench(WorkbenchEffect::ShowPanels(after)));
+        let was_explaining = self.ui().explanation().is_some();
+        let effects = self.change_ui(|ui| ui.change_layout(command))?;
+        if was_explaining {
+            self.notify_clock_changed();
+            self.request_frame();
         }
         Some(effects)
     }
 
-    /// Returns the effects of a layout command, if it applies, followed by `effect`.
-    fn change_layout_then(&self, command: &LayoutCommand, effect: Effect) -> Vec<Effect> {
-        let mut effects = self.change_layout(command).unwrap_or_default();
-        effects.push(effect);
-        effects
-    }
-
-    fn select_and_focus_tab(&self, tab: InspectorTab) -> Outcome {
-        self.require_workbench()?;
-        let focus = Effect::Workbench(WorkbenchEffect::FocusTab(tab));
-        Some(self.change_layout_then(&LayoutCommand::SelectTab(tab), focus))
-    }
-
     fn select_tab_at(&self, index: usize) -> Outcome {
-        let tabs = InspectorTab::available(self.read(Session::has_redis));
-        self.select_and_focus_tab(*tabs.get(index)?)
+        self.require_playground()?;
+        let tab = *InspectorTab::available(self.read(Session::has_redis)).get(index)?;
+        let effect = if tab == InspectorTab::Timeline {
+            PlaygroundEffect::OpenEditor
+        } else {
+            self.change_layout(&LayoutCommand::SelectTab(tab));
+            PlaygroundEffect::FocusTab(tab)
+        };
+        Some(vec![Effect::Playground(effect)])
     }
 
     /// A lesson's client is opened when the user first chooses it.
@@ -209,11 +187,18 @@ impl Host {
     }
 
     fn focus_prompt(&self) -> Outcome {
-        let reveal = LayoutCommand::RevealPanel(PanelId::Terminal);
-        Some(self.change_layout_then(&reveal, Effect::App(AppEffect::FocusPrompt)))
+        self.reveal_console();
+        Some(vec![Effect::App(AppEffect::FocusPrompt)])
+    }
+
+    fn reveal_console(&self) {
+        if self.ui().layout().maximized != Some(PanelId::Terminal) {
+            self.change_layout(&LayoutCommand::Unmaximize);
+        }
     }
 
     fn edit_prompt(&self, effect: PromptEffect) -> Outcome {
+        self.reveal_console();
         self.delegate(Effect::Prompt(effect))
     }
 
@@ -222,18 +207,8 @@ impl Host {
             .then(|| vec![Effect::Store(StoreEffect::LeaveFuture)])
     }
 
-    /// The Learn view opens the program in the playground, where it cannot disturb a lesson.
-    fn open_go_program(&self, text: String) -> Outcome {
-        if self.is_learn_view() {
-            return Some(vec![Effect::App(AppEffect::OpenInPlayground(text))]);
-        }
-        let mut effects = self.select_and_focus_tab(InspectorTab::Program)?;
-        effects.insert(0, Effect::Workbench(WorkbenchEffect::ImportProgram(text)));
-        Some(effects)
-    }
-
     fn toggle_playback(&self) -> Outcome {
-        self.require_workbench()?;
+        self.require_playground()?;
         self.set_clock(|clock| match clock.is_running() {
             true => clock.pause(),
             false => clock.play(),
@@ -242,7 +217,7 @@ impl Host {
     }
 
     fn step_forward(&self) -> Outcome {
-        self.require_workbench()?;
+        self.require_playground()?;
         if self.read(Session::is_in_past) {
             self.step_through_history(true);
         } else {
@@ -252,14 +227,14 @@ impl Host {
     }
 
     fn step_back(&self) -> Outcome {
-        self.require_workbench()?;
+        self.require_playground()?;
         self.step_through_history(false);
         DONE
     }
 
     /// Seeks to a recorded event, or in the present fast-forwards to the one that is expected.
     fn jump_to_next(&self, which: Landmark) -> Outcome {
-        self.require_workbench()?;
+        self.require_playground()?;
         if self.read(Session::is_in_past) {
             let forward = true;
             self.seek(Seek::Landmark { which, forward });
@@ -270,7 +245,7 @@ impl Host {
     }
 
     fn jump_to_previous(&self, which: Landmark) -> Outcome {
-        self.require_workbench()?;
+        self.require_playground()?;
         let forward = false;
         self.seek(Seek::Landmark { which, forward });
         DONE

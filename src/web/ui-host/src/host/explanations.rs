@@ -8,7 +8,9 @@ impl Host {
     /// Whether the session may be explained at all. In a challenge, that could give away the answer.
     /// A lesson's own screen decides for each step, so no other screen explains a lesson's session.
     pub fn allows_explanations(&self) -> bool {
-        let is_lesson_screen = self.is_learn_view() && !self.is_playground_shown();
+        let is_lesson_screen = self.is_learn_view()
+            && !self.is_playground_shown()
+            && !self.is_shown(Owner::Playground);
         self.read(Session::task).is_none() && (is_lesson_screen || !self.read(Session::is_guided))
     }
 
@@ -30,7 +32,6 @@ impl Host {
     pub(super) fn is_waiting_for_explanation(&self) -> bool {
         self.ui().explanation().is_some()
             && self.is_shown(Owner::Explanation)
-            && self.is_learn_view()
             && !self.inner.clock.borrow().has_external_clients
     }
 

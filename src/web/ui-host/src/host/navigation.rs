@@ -17,6 +17,8 @@ use ui_base::{
 
 #[derive(Default)]
 pub(super) struct Navigation {
+    /// The mode of the playground. Every other screen has [`Mode::Learn`].
+    playground_mode: Cell<Option<Mode>>,
     page: RefCell<Option<Screen>>,
     /// The message about a screen or file that failed to open.
     error: RefCell<Option<String>>,
@@ -30,7 +32,7 @@ pub(super) struct Navigation {
 }
 
 impl Host {
-    /// Returns the view to show. Presentation mode is always the Learn view.
+    /// Returns how the shells and the clock behave.
     pub fn mode(&self) -> Mode {
         if browser::is_presenting() {
             Mode::Learn
@@ -43,9 +45,21 @@ impl Host {
         self.mode() == Mode::Learn
     }
 
-    /// Switches to the other view, which starts on the session's own screen.
+    /// Returns [`Mode::Workbench`] if the playground has had that mode since the page was loaded.
+    pub fn playground_mode(&self) -> Mode {
+        self.inner
+            .navigation
+            .playground_mode
+            .get()
+            .unwrap_or(Mode::Learn)
+    }
+
+    /// Another mode starts on the session's own screen.
     pub fn set_mode(&self, mode: Mode) {
         let (navigation, shown) = (&self.inner.navigation, self.mode());
+        if mode == Mode::Workbench {
+            navigation.playground_mode.set(Some(mode));
+        }
         self.dispatch(UiCommand::SetMode(mode));
         if self.mode() != shown {
             navigation.page.take();
@@ -138,11 +152,8 @@ impl Host {
                 previous_mode != mode || !previous.is_same_page(screen)
             });
         let requested = route.screen();
-        let is_workbench_catalog =
-            (mode, screen, &requested) == (Mode::Workbench, &Screen::Start, &Screen::Catalog);
         let has_content = route.fragment().is_some() && !route.has(Param::Homework);
-        let keeps_url =
-            !is_new_page && (requested == *screen || is_workbench_catalog || has_content);
+        let keeps_url = !is_new_page && (requested == *screen || has_content);
         let route = if keeps_url {
             route
         } else {

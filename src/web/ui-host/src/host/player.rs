@@ -179,7 +179,6 @@ impl Host {
         self.set_clock(|clock| match after.past_inputs {
             Some(_) if before.past_inputs.is_none() => clock.pause_for_rewind(),
             Some(_) => clock.pause(),
-            // Only the Workbench lets the user keep the clock running through a lesson.
             None if has_moved || (clock.playing && self.is_learn_view() && !flows) => {
                 clock.wait_for_reader();
             }

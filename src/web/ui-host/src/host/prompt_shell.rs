@@ -108,6 +108,19 @@ impl Host {
         }
     }
 
+    /// Kills a job with SIGKILL, so that it can release nothing.
+    pub fn crash_job(&self, job: &Job) {
+        match job.stop.clone() {
+            Input::Submit { shell, line } => {
+                self.run_or_defer(&shell, vec![line.replacen("kill", "kill -9", 1)]);
+            }
+            _ => self.apply(Input::Signal {
+                shell: job.shell.clone(),
+                signal: ctl::job::Signal::Kill,
+            }),
+        }
+    }
+
     /// Stops a job, as its *Stop* button does.
     pub fn stop_job(&self, job: &Job) {
         match job.stop.clone() {

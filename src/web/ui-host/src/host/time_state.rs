@@ -67,6 +67,11 @@ impl Host {
         self.inner.attention.pauses_clock.get()
     }
 
+    /// Whether the user has one prompt, which moves to a new shell whenever a job takes theirs.
+    pub fn has_single_prompt(&self) -> bool {
+        self.is_playground_shown() && !super::active_shell::has_opened_shell(self)
+    }
+
     /// Records whether the focused prompt contains text.
     pub fn set_typing(&self, is_typing: bool) {
         let typing = &self.inner.attention;

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::{
     revisions::stale_notice::render_stale_data_notice,
-    store::{Store, heap::LeaseHeap, inspector::Inspector, workbench::WorkbenchOptions},
+    store::{Store, heap::LeaseHeap, inspector::Inspector, tab::TabOptions},
 };
 use ui_host::{PanelProps, follow::Subject};
 use units::{Micros, Term};
@@ -37,7 +37,7 @@ pub fn Leases(pane: &PanelProps) -> Html {
         .filter(|_| cluster.term > FIRST_LEADER_TERM);
     let notice = render_stale_data_notice(pane, view.member);
     let (is_empty, inspected) = (view.leases.is_empty(), view.member);
-    let workbench = WorkbenchOptions {
+    let tab = TabOptions {
         member: view.member,
         tools: None,
         on_read: use_callback((), |_, ()| ()),
@@ -62,7 +62,7 @@ pub fn Leases(pane: &PanelProps) -> Html {
         <>
             { notice }
             <div class="store-tab leases" data-empty={is_empty.to_string()}>
-                <Store pane={pane.clone()} {workbench} />
+                <Store pane={pane.clone()} {tab} />
                 <div class="lease-details">
                     <LeaseHeap pane={pane.clone()} leases_min=1 />
                     { panel }

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::{
     i18n::StoreStrings as _,
-    store::{Store, inspector::Inspector, workbench::WorkbenchOptions},
+    store::{Store, inspector::Inspector, tab::TabOptions},
 };
 use playground_logic::Subject;
 use session::PaneData;
@@ -68,7 +68,7 @@ pub fn Revisions(pane: &PanelProps) -> Html {
     let picker =
         (names.len() > 1).then(|| picker::render_member_picker(strings, &names, member, &look_at));
     let is_empty = cluster.revision.max(head_revision(pane)) < 2;
-    let workbench = WorkbenchOptions {
+    let tab = TabOptions {
         member,
         tools: (!is_empty).then(|| picker.unwrap_or_default()),
         on_read,
@@ -77,7 +77,7 @@ pub fn Revisions(pane: &PanelProps) -> Html {
         <>
             { stale_notice::render_stale_data_notice(pane, member) }
             <div class="store-tab revisions" data-empty={is_empty.to_string()}>
-                <Store pane={pane.clone()} {workbench} />
+                <Store pane={pane.clone()} {tab} />
                 if is_empty {
                     { render_empty_state(strings.revisions().empty_state, strings.revisions().run_this,
                         "etcdctl put hello world", &pane.host.make_run_line_callback()) }

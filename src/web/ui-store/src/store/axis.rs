@@ -47,7 +47,7 @@ impl StoreDiagram<'_> {
             .collect()
     }
 
-    /// Returns whether the header has a title row. In the Workbench view it has none, because the
+    /// Returns whether the header has a title row. In a tab of the details it has none, because the
     /// inspector tab serves as the title.
     fn has_title_row(&self) -> bool {
         self.followed.is_none()

@@ -38,7 +38,7 @@ pub(super) fn use_descriptions(diagram: &StoreDiagram<'_>, is_real: bool) -> Htm
         *descriptions.borrow_mut() = html! {
             <>
                 { diagram.render_accessible_table() }
-                // The Workbench announces events itself, whichever tab is open.
+                // The app announces events itself, whichever tab is open.
                 if diagram.followed.is_none() { <Announcement text={change} cause={AnnouncementKind::Event} /> }
                 <Announcement text={diagram.selection_summary()} />
             </>
@@ -156,7 +156,7 @@ impl StoreDiagram<'_> {
             })
     }
 
-    /// Returns the result of the latest `etcdctl get`. The Workbench marks the selected request instead.
+    /// Returns the result of the latest `etcdctl get`. A tab of the details marks the selected request instead.
     pub(super) fn latest_read(&self) -> Option<&ReadResult> {
         self.activity
             .read

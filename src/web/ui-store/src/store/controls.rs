@@ -11,7 +11,7 @@ use super::{
     layout::StoreLayout,
     selection::Selection,
     state::{DiagramState, change_of, nearest_change},
-    workbench::WorkbenchOptions,
+    tab::TabOptions,
 };
 use crate::i18n::store::Store as Words;
 use playground_logic::Subject;
@@ -289,15 +289,15 @@ impl StoreControls {
     }
 
     /// Renders the toolbar with the key filter and the overview slider. It appears only if the
-    /// store has many keys or revisions, a filter is set, or a Workbench tab supplies its own
+    /// store has many keys or revisions, a filter is set, or a tab of the details supplies its own
     /// controls.
     pub(super) fn render_tools(
         &self,
         strings: &'static Words,
-        workbench: Option<&WorkbenchOptions>,
+        tab: Option<&TabOptions>,
     ) -> Option<Html> {
         let view = &self.view;
-        let tools = workbench.and_then(|workbench| workbench.tools.clone());
+        let tools = tab.and_then(|tab| tab.tools.clone());
         let has_filter =
             tools.is_some() || view.is_folded || !self.handle.state.borrow().filter.is_empty();
         let has_overview = view.revision - view.oldest >= OVERVIEW_MIN_REVISIONS
@@ -307,7 +307,7 @@ impl StoreControls {
                 <div class="store-tools">
                     { tools.unwrap_or_default() }
                     if has_filter { { self.render_filter(strings) } }
-                    if workbench.is_some() { { self.render_pager(strings) } }
+                    if tab.is_some() { { self.render_pager(strings) } }
                     if has_overview { { self.render_overview_slider(strings) } }
                 </div>
             }

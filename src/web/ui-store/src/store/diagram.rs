@@ -37,7 +37,7 @@ pub struct StoreDiagram<'a> {
     /// The settings of the lesson step that presents the store, or `None` outside a lesson.
     pub presentation: Option<&'a LessonPresentation>,
     /// The log entry, revision and lease of the selected request, which all panels highlight.
-    /// `None` outside the Workbench view.
+    /// `None` outside the details.
     pub followed: Option<&'a RequestTrace>,
 }
 

@@ -1,5 +1,5 @@
 //! The store diagram. It draws each key's values along the revision axis and, to the right of the
-//! *now* line, the leases as shrinking bars. Both the Learn view and the Workbench show it. The
+//! *now* line, the leases as shrinking bars. The
 //! user can drag a handle left to read at an earlier revision, or right to see what will expire.
 //!
 //! [`StoreDiagram`] draws a `StoreModel` as SVG and needs no browser. The [`Store`] component
@@ -31,8 +31,8 @@ mod preview;
 mod scrolling;
 mod selection;
 pub mod state;
+pub mod tab;
 mod watches;
-pub mod workbench;
 
 use yew::prelude::*;
 
@@ -43,6 +43,7 @@ use controls::{StateHandle, StoreControls};
 pub use diagram::StoreDiagram;
 use session::PaneData;
 use state::DiagramState;
+use tab::TabOptions;
 use ui_base::{
     drawing::{
         geometry::{Size, svg_number},
@@ -55,7 +56,6 @@ use ui_host::{
     host::{Session, use_host_updates},
 };
 use units::Micros;
-use workbench::WorkbenchOptions;
 
 /// The size assumed for the area that holds the keys' rows until that area has been measured.
 const DEFAULT_SIZE: Size = Size::new(860.0, 300.0);
@@ -69,8 +69,8 @@ pub struct StoreProps {
     #[prop_or_default]
     pub presentation: Option<LessonPresentation>,
     #[prop_or_default]
-    pub workbench: Option<WorkbenchOptions>,
-    /// Whether this is the playground's diagram. Outside the playground and the Workbench, the
+    pub tab: Option<TabOptions>,
+    /// Whether this is the playground's diagram. Outside the playground and its details, the
     /// inspector covers part of the diagram, and offers no actions.
     #[prop_or_default]
     pub is_playground: bool,
@@ -89,7 +89,7 @@ pub fn Store(props: &StoreProps) -> Html {
     // Subscribe to everything, because watch events and lease renewals reach clients without
     // changing the store.
     let host = use_host_updates(&props.pane.host, PaneData::Whole);
-    let member = props.workbench.as_ref().map(|workbench| workbench.member);
+    let member = props.tab.as_ref().map(|tab| tab.member);
     let member = member.unwrap_or_else(|| host.read(Session::best_informed_member));
     let store_stamp = (
         host.session_id(),
@@ -148,8 +148,8 @@ fn use_diagram_state(step: Option<&LessonPresentation>, session_id: u32) -> Stat
 #[component]
 fn StoreContent(props: &StoreContentProps) -> Html {
     let (pane, presentation) = (&props.store.pane, props.store.presentation.as_ref());
-    let (strings, workbench) = (pane.words.store(), props.store.workbench.as_ref());
-    let has_own_inspector = workbench.is_none() && !props.store.is_playground;
+    let (strings, tab) = (pane.words.store(), props.store.tab.as_ref());
+    let has_own_inspector = tab.is_none() && !props.store.is_playground;
     // A puzzle's pictures show one session after another in the same step.
     let handle = use_diagram_state(
         presentation,
@@ -167,7 +167,7 @@ fn StoreContent(props: &StoreContentProps) -> Html {
 
     let (measured, scale) = use_picture_size(&body, DEFAULT_SIZE);
     // On a large screen, scale up the whole diagram, including its text.
-    let zoom = if measured.w > 1_300.0 && workbench.is_none() {
+    let zoom = if measured.w > 1_300.0 && tab.is_none() {
         1.25
     } else {
         1.0
@@ -213,7 +213,7 @@ fn StoreContent(props: &StoreContentProps) -> Html {
         has_console: props.store.is_playground,
         is_filtered: !state.filter.is_empty(),
         presentation,
-        followed: workbench.map(|_| &*pane.follow.trace),
+        followed: tab.map(|_| &*pane.follow.trace),
     };
     let controls = StoreControls {
         handle,
@@ -226,7 +226,7 @@ fn StoreContent(props: &StoreContentProps) -> Html {
     motion::use_lease_motion(&pane.host, &section, diagram.animated_parts());
     selection::use_revealed_subject(&controls, !has_own_inspector, size.w);
     selection::use_return_after_write(&controls, presentation.is_none().then_some(props.inputs.0));
-    workbench::use_read_report(workbench, diagram.read, state.is_dragging);
+    tab::use_read_report(tab, diagram.read, state.is_dragging);
     let (hidden_rows, on_scroll) =
         scrolling::use_scrolling(&diagram, layout.clone(), &body, zoom * scale, size);
 
@@ -237,9 +237,8 @@ fn StoreContent(props: &StoreContentProps) -> Html {
         .map_or(strings.title, |compared| compared.title);
     let on_drag = controls.axis_drag_handler(&header);
     let view_box = |height: f64| format!("0 0 {} {}", svg_number(size.w), svg_number(height));
-    let tools = controls.render_tools(strings, workbench);
-    let (tools_above, tools_in_heading) = if workbench.is_none() && size.w >= TOOLS_IN_HEADING_WIDTH
-    {
+    let tools = controls.render_tools(strings, tab);
+    let (tools_above, tools_in_heading) = if tab.is_none() && size.w >= TOOLS_IN_HEADING_WIDTH {
         (None, tools)
     } else {
         (tools, None)
@@ -270,7 +269,7 @@ fn StoreContent(props: &StoreContentProps) -> Html {
             data-narrow={layout.is_narrow.to_string()} data-playground={props.store.is_playground.then_some("true")}>
             { tools_above }
             <div class="store-header">
-                if workbench.is_none() { { controls.render_heading(title, strings, tools_in_heading) } }
+                if tab.is_none() { { controls.render_heading(title, strings, tools_in_heading) } }
                 <svg class="store-axis" ref={header} viewBox={view_box(diagram.axis_height())}
                     role="group" aria-label={strings.revision} onpointerdown={on_drag.clone()}
                     onpointermove={on_drag.clone()} onpointerup={on_drag.clone()}

@@ -49,11 +49,11 @@ pub(super) fn program_arguments(host: &Host, name: &str) -> String {
 /// The file name given to a program that is created or imported without one.
 pub const DEFAULT_FILE_NAME: &str = "main.go";
 
-/// Returns whether none of the user's programs has this name. An unmodified sample gives its name
+/// Returns whether none of the user's programs has this name. An unmodified sample or template gives its name
 /// up, and the editor's reset button brings the sample back.
 fn is_name_free(host: &Host, name: &str) -> bool {
     let existing = Draft::load(host, name);
-    existing.text.is_empty() || existing.is_sample()
+    existing.text.is_empty() || existing.text == NEW_PROGRAM_TEMPLATE || existing.is_sample()
 }
 
 /// Returns `preferred` if that name is free, or else the first free numbered variant, such as

@@ -34,7 +34,7 @@ use session::{
     view::{GoRun, GoroutineSnapshot},
 };
 use ui_base::{
-    command::{ExplanationPath, InspectorTab, LayoutCommand, PanelId, UiCommand},
+    command::{ExplanationPath, UiCommand},
     components::{Button, Size},
     go,
     i18n::Strings,
@@ -45,13 +45,13 @@ use ui_host::{
     host::{Host, Session, use_effect_owner, use_host_updates},
 };
 
-/// Brings the Workbench's Go editor into view.
+/// Opens the playground's Go editor.
 pub fn reveal_editor(host: &Host) {
-    host.dispatch(LayoutCommand::ShowPanel(PanelId::Inspector));
-    host.dispatch(LayoutCommand::SelectTab(InspectorTab::Program));
+    host.dispatch(UiCommand::ShowEditor(true));
+    host.notify_changed();
 }
 
-/// The Program tab. It shows a loading message until the Go runtime has been fetched, and then the
+/// Shows a loading message until the Go runtime has been fetched, and then the
 /// editor.
 #[component]
 pub fn Program(pane: &PanelProps) -> Html {
@@ -183,7 +183,7 @@ fn Editor(pane: &PanelProps) -> Html {
             { render_repair(&context).unwrap_or_default() }
             if !is_lesson {
                 if let Some(run) = other.filter(|_| shown.as_ref().is_none_or(|run| !run.runs)) { { render_other_run_notice(&context, run) } }
-                if let Some(routine) = routine.as_ref().filter(|_| is_paused) { { variables::render_variables(routine, strings, &expanded) } }
+                if let Some(routine) = routine.as_ref().filter(|_| is_paused && chosen_call.is_none()) { { variables::render_variables(routine, strings, &expanded) } }
                 <div class="program-running">
                     // Keep these buttons while any program runs, so that no other button slides under the pointer.
                     if !running_programs.is_empty() { { controls::render_fault_buttons(&context) } }

@@ -1,6 +1,6 @@
 //! The Request tab. It explains the request that the selected command sent, and shows it as an etcdctl
 //! command, Go code, a gRPC message and a curl command, followed by the response's fields. If no
-//! command is selected, the tab shows the most recent request. *Why?* opens here too.
+//! command is selected, the tab shows the most recent request.
 //!
 //! The texts come from the session. This module only lays them out and copies them.
 
@@ -10,7 +10,7 @@ mod response;
 use yew::prelude::*;
 
 use crate::{
-    explanations::{ExplanationPanel, RequestExplanation, render_protocol_switch},
+    explanations::{RequestExplanation, render_protocol_switch},
     i18n::TerminalStrings as _,
 };
 use forms::RequestForms;
@@ -23,13 +23,7 @@ use ui_host::{PanelProps, follow::Subject, host::use_host_value};
 #[component]
 pub fn Requests(pane: &PanelProps) -> Html {
     let chosen = use_state_eq(|| 0_usize);
-    let (is_explaining, shows_protocol) = use_host_value(&pane.host, |host| {
-        let ui = host.ui();
-        (ui.explanation().is_some(), ui.shows_protocol())
-    });
-    if is_explaining {
-        return html! { <ExplanationPanel ..pane.clone() /> };
-    }
+    let shows_protocol = use_host_value(&pane.host, |host| host.ui().shows_protocol());
     let strings = pane.words;
     let target = Subject::trace_target(pane.follow.traced.as_ref());
     let requests = pane.host.read(|session| session.requests(&target));

@@ -1,28 +1,35 @@
 //! The button that enlarges the console.
 //!
-//! In the Workbench it maximizes the panel. In the Learn view it only sets `data-enlarged`, and the
+//! In the playground it maximizes the panel. Elsewhere it only sets `data-enlarged`, and the
 //! style sheet does the rest.
 
 use yew::prelude::*;
 
 use crate::i18n::TerminalStrings as _;
 use ui_base::{
-    command::{Layout, LayoutCommand, PanelId},
+    command::{LayoutCommand, PanelId},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
 };
-use ui_host::host::Host;
+use ui_host::host::{Host, use_host_value};
 
 /// Returns whether the console is enlarged, and the button that toggles it.
 #[hook]
-pub(super) fn use_enlarge_button(host: &Host, strings: &'static Strings) -> (bool, Html) {
-    let (enlarged, layout) = (use_state_eq(|| false), use_context::<Layout>());
-    let (is_enlarged, onclick) = match layout {
-        Some(layout) => (
-            layout.maximized_panel() == Some(PanelId::Terminal),
-            host.on_click(LayoutCommand::TapPanel(PanelId::Terminal)),
+pub(super) fn use_enlarge_button(
+    host: &Host,
+    is_playground: bool,
+    strings: &'static Strings,
+) -> (bool, Html) {
+    let enlarged = use_state_eq(|| false);
+    let is_maximized = use_host_value(host, |host| {
+        host.ui().layout().maximized == Some(PanelId::Terminal)
+    });
+    let (is_enlarged, onclick) = match is_playground {
+        true => (
+            is_maximized,
+            host.on_click(LayoutCommand::ToggleMaximized(PanelId::Terminal)),
         ),
-        None => (*enlarged, Callback::from(move |_| enlarged.set(!*enlarged))),
+        false => (*enlarged, Callback::from(move |_| enlarged.set(!*enlarged))),
     };
     let name = strings.terminal().enlarge;
     let button = html! {
@@ -31,5 +38,5 @@ pub(super) fn use_enlarge_button(host: &Host, strings: &'static Strings) -> (boo
             { icon(if is_enlarged { Glyph::Shrink } else { Glyph::Expand }) }
         </button>
     };
-    (is_enlarged, button)
+    (is_enlarged && !is_playground, button)
 }

@@ -1,14 +1,13 @@
 //! The console's menu, which finds and copies.
 
-use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::i18n::TerminalStrings as _;
 use ui_base::{
-    components::{IconButton, Menu, MenuItem, Target},
+    components::{IconButton, Menu, MenuItem, Target, anchor_menu},
     drawing::icon::Glyph,
     i18n::Strings,
-    platform::{announce, clipboard, focus},
+    platform::{announce, clipboard},
 };
 use ui_host::host::{Host, Session};
 
@@ -41,7 +40,7 @@ pub(super) fn render_menu(tools: &ConsoleMenu<'_>) -> Html {
     html! {
         <div class="tools">
             <span class="said" role="status" aria-live="off">{ announce::render_text_and_read_aloud(**tools.copy_status) }</span>
-            <IconButton icon={Glyph::Menu} {label} target={Target::Menu(MENU_ID)} onclick={|event| _ = place_menu(&event)} />
+            <IconButton icon={Glyph::Menu} {label} target={Target::Menu(MENU_ID)} onclick={anchor_menu} />
             <Menu id={MENU_ID} {label}>
                 <MenuItem onclick={find}>{ strings.find }</MenuItem>
                 { tools.items.clone() }
@@ -50,21 +49,6 @@ pub(super) fn render_menu(tools: &ConsoleMenu<'_>) -> Html {
             </Menu>
         </div>
     }
-}
-
-/// Stores the position of the button in CSS variables. The oldest supported browsers lack anchor positioning.
-fn place_menu(event: &MouseEvent) -> Option<()> {
-    let tools: web_sys::HtmlElement =
-        focus::closest(&focus::target_element(event.target())?, ".tools")?.unchecked_into();
-    let area = tools.get_bounding_client_rect();
-    tools
-        .style()
-        .set_property("--anchor-right", &format!("{}px", area.right() as i32))
-        .ok()?;
-    tools
-        .style()
-        .set_property("--anchor-bottom", &format!("{}px", area.bottom() as i32))
-        .ok()
 }
 
 /// Returns a click handler that copies text to the clipboard and reports whether that succeeded.

@@ -10,7 +10,6 @@ use super::{
     paste::{PasteActions, PendingPaste},
     prompt::Props,
 };
-use crate::{i18n::TerminalStrings as _, program};
 use session::view::{LineKind, ShellKind, ShellState};
 use ui_base::command::UiCommand;
 use ui_host::host::{OpenStatus, PlaybackClock, Session, initial_session};
@@ -131,19 +130,9 @@ impl PromptEvents {
 
     /// Opens a pasted Go program in the editor, because programs run from files.
     fn open_pasted_go_program(&self, text: &str) {
-        let Props {
-            host,
-            words: strings,
-            shell,
-            ..
-        } = &self.props;
-        if host.is_learn_view() {
-            return host.dispatch(UiCommand::OpenGoProgram(text.to_owned()));
-        }
-        let name = program::import_program(host, program::DEFAULT_FILE_NAME, text);
-        host.print_line(shell, LineKind::Out, &(strings.program().pasted)(&name));
-        host.notify_changed();
-        program::reveal_editor(host);
+        self.props
+            .host
+            .dispatch(UiCommand::OpenGoProgram(text.to_owned()));
     }
 
     /// Sends pasted text to the program that is reading input. If the program is etcdctl and the

@@ -24,7 +24,7 @@ use ui_host::{
 
 pub(super) struct EntryRows<'a> {
     pub host: &'a Host,
-    /// The Workbench's selection. Only the Workbench traces a command through its panels.
+    /// The selection. Only `Usage::Workbench` traces a command through the panels.
     pub follow: Option<&'a SharedSelection>,
     pub strings: &'static Strings,
     pub shell: &'a str,

@@ -7,7 +7,7 @@ use crate::i18n::TerminalStrings as _;
 use lesson::Door;
 use session::view::{Shell, ShellKind};
 use ui_base::{
-    command::{InspectorTab, LayoutCommand, PanelId},
+    command::UiCommand,
     components::{Button, Size},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
@@ -33,14 +33,12 @@ pub(super) fn suggested_first_command(host: &Host, is_go: bool) -> &'static str 
     }
 }
 
-/// Renders the button that opens the troubleshooting lessons. Clicking it also shows the lesson
-/// panel, if that is hidden.
+/// Renders the button that opens the troubleshooting lessons.
 fn render_troubleshooting_button(host: &Host, strings: &'static Strings) -> Html {
     let host = host.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        let track = format!("[data-testid=door-{}]", Door::Broken.as_str());
-        host.dispatch(LayoutCommand::ShowPanel(PanelId::Lesson));
-        browser::reveal_when_rendered(track);
+        host.dispatch(UiCommand::OpenLessons);
+        browser::reveal_when_rendered(format!("[data-testid=door-{}]", Door::Broken.as_str()));
     });
     html! {
         <Button size={Size::Small} {onclick}>
@@ -59,7 +57,7 @@ pub(super) fn render_playground_welcome(host: &Host, shell: &Shell, strings: &St
     }
 }
 
-/// Renders the same for the Workbench, which also names the leader and offers other ways to start.
+/// Renders the same for named shells. It also names the leader, and offers other ways to start.
 pub(super) fn render_workbench_welcome(
     host: &Host,
     shell: &Shell,
@@ -83,14 +81,14 @@ pub(super) fn render_workbench_welcome(
     };
     let program_host = host.clone();
     let program = Callback::from(move |_: MouseEvent| {
-        program_host.dispatch(LayoutCommand::SelectTab(InspectorTab::Program));
+        crate::program::reveal_editor(&program_host);
         browser::reveal_when_rendered("#program-text".to_owned());
     });
     html! {
         <div class="welcome">
             <p>{ sentence }</p>
-            { render_first_command(host, &shell.name, is_go, all_strings) }
             <p class="own-database">{ opener }</p>
+            { render_first_command(host, &shell.name, is_go, all_strings) }
             if is_go {
                 <Button size={Size::Small} onclick={program}>
                     { strings.open_go_editor }

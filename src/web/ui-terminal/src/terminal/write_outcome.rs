@@ -24,7 +24,7 @@ pub(super) struct OutcomeContext<'a> {
     pub strings: &'static Strings,
     /// The shell's name.
     pub shell: &'a str,
-    /// Called to select a log entry and highlight it in every panel. Only the Workbench has a log.
+    /// Called to select a log entry and highlight it in every panel.
     pub choose: Option<&'a Callback<Option<Subject>>>,
 }
 

@@ -77,7 +77,7 @@ export function optionsOf(block) {
   };
   // These commands run with their block.
   if (block.code && block.hasAttribute("run")) delete options.run;
-  // In a URL, `cluster` means the Workbench's panel.
+  // In a URL, `cluster` means the picture with every message, and the logs.
   if (!block.matches(OPENS_IN_PANEL)) options.view = options.view === "cluster" ? "members" : (options.view ?? "none");
   return options;
 }

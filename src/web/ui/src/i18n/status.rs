@@ -1,4 +1,4 @@
-//! The text of the status bar: cluster health, pending requests and key metrics.
+//! The text of the cluster's health: a summary, and four figures.
 
 use session::view::{ElectionOutlook, Health, MemberCondition, MemberProblem};
 use units::{Between, Say as _, Term, sentences};
@@ -8,9 +8,6 @@ pub type NameLookup<'a> = &'a dyn Fn(usize) -> String;
 
 ui_base::texts! {
     pub struct Status;
-
-    /// Says how long before the present the viewed moment is.
-    ago: fn(&str) -> String = |span| format!("{span} ago"), |span| format!("比现在早 {span}");
 
     /// Formats a one-line summary of the cluster's health.
     cluster: fn(&Health, NameLookup<'_>) -> String =
@@ -28,26 +25,6 @@ ui_base::texts! {
             HealthAnnouncement(term, &HealthSummary(health, &groups, name)).chinese()
         };
 
-    /// Formats the label for the number of pending requests, such as "3 pending".
-    pending: fn(usize) -> String =
-        |count| format!("{count} pending"),
-        |count| format!("{count} 个请求等待中");
-
-    /// Replaces `pending` when there are no pending requests.
-    nothing_pending: &'static str = "nothing pending", "没有等待的请求";
-
-    /// States how many voters are reachable and how many are needed. Shown when the status bar is
-    /// expanded.
-    reachable_voters: fn(&Health) -> String =
-        |health| {
-            let (reached, all, needed) = (health.reachable_voter_count(), health.voters.len(), health.quorum_size());
-            format!("{reached} of {all} voting members reachable; {needed} needed to commit")
-        },
-        |health| {
-            let (reached, all, needed) = (health.reachable_voter_count(), health.voters.len(), health.quorum_size());
-            format!("{all} 个投票成员中有 {reached} 个可达；提交需要 {needed} 个")
-        };
-
     /// The accessible name of the list of metrics.
     health: &'static str = "Cluster health", "集群状态";
 
@@ -59,9 +36,6 @@ ui_base::texts! {
     term: &'static str = "term", "任期";
 
     revision: &'static str = "revision", "revision";
-
-    /// Labels the countdown to the next lease expiry.
-    lease: &'static str = "lease expires in", "下个租约还剩";
 
     quorum: &'static str = "quorum", "quorum";
 }

@@ -165,7 +165,7 @@ export async function capturePicture(element, kind, id) {
 
 /** Converts everything that an iframe shows, so that a block can keep it. */
 export function captureScreen() {
-  const screen = /** @type {HTMLElement} */ (document.querySelector(".pictures-only, .app, .learn"));
+  const screen = /** @type {HTMLElement} */ (document.querySelector(".pictures-only, .learn"));
   /** @type {Picture["styles"]} */
   const styles = {};
   const svg = toThemedSvg(screen, `etcdscope-${Date.now()}-`, styles, true);

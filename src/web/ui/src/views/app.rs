@@ -1,11 +1,15 @@
-//! The root component: it holds the user's preferences and shows the Learn view or the Workbench.
+//! The root component: it holds the user's preferences, and the hooks that every screen needs.
 
 use yew::prelude::*;
 
 use crate::views::{
-    cluster_events::ClusterEventAnnouncer, effects::use_app_effects, embedded,
-    frame::use_stored_edges, learn::Learn, mode::use_mode, router::use_router,
-    shortcuts::use_shortcuts, workbench::Workbench,
+    cluster_events::ClusterEventAnnouncer,
+    effects::use_app_effects,
+    embedded,
+    learn::{Learn, use_saved_layout},
+    mode::use_mode,
+    router::use_router,
+    shortcuts::use_shortcuts,
 };
 use ui_base::{
     components::{Size, Variant},
@@ -44,8 +48,9 @@ pub fn App(props: &Props) -> Html {
         })
     };
     use_app_effects(&host);
-    use_stored_edges(&host);
     use_mode(&host);
+    use_host_value(&host, |host| host.ui().layout());
+    use_saved_layout(&host);
     use_router(&host, *prefs);
     let follow = use_shared_selection(&host);
     use_shortcuts(&host, !prefs.shortcuts_disabled);
@@ -53,13 +58,6 @@ pub fn App(props: &Props) -> Html {
     embedded::use_manual_clock(&host);
     embedded::use_view_changes();
     let strings = prefs.language.strings();
-    let switch = |to: Mode| {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| {
-            super::mode::save_as_default(to);
-            host.set_mode(to);
-        })
-    };
     let pane = |host: &Host| PanelProps {
         host: host.clone(),
         words: strings,
@@ -67,23 +65,12 @@ pub fn App(props: &Props) -> Html {
     };
     let (pane, stable_pane) = (pane(&host), pane(&props.host));
     let notices = render_notices(&host, &stable_pane);
-    if host.mode() == Mode::Workbench {
-        if let Some(pictures) = embedded::render_pictures(&stable_pane) {
-            return pictures;
-        }
-        let on_learn = (!browser::is_in_iframe()).then(|| switch(Mode::Learn));
-        return html! {
-            <Workbench {pane} {stable_pane} prefs={*prefs} on_prefs={choose} {on_learn}>
-                { notices }
-            </Workbench>
-        };
+    if let Some(pictures) = embedded::render_pictures(&stable_pane)
+        .filter(|_| host.playground_mode() == Mode::Workbench)
+    {
+        return pictures;
     }
-    html! {
-        <Learn {pane} {stable_pane} prefs={*prefs} on_prefs={choose}
-            on_workbench={switch(Mode::Workbench)}>
-            { notices }
-        </Learn>
-    }
+    html! { <Learn {pane} {stable_pane} prefs={*prefs} on_prefs={choose}>{ notices }</Learn> }
 }
 
 /// Renders the ARIA live regions and the notices about shared links, stored sessions and external
@@ -96,6 +83,7 @@ fn render_notices(host: &Host, stable_pane: &PanelProps) -> Html {
             <ClusterEventAnnouncer host={stable_host.clone()} words={strings} />
             { announce::render_aria_live_regions() }
             { render_link_notice(host, strings) }
+            <screens::Openers host={ui_host::host::StableHost(stable_host.clone())} words={strings} is_startup_complete={host.is_startup_complete()} />
             { persistence::render_restore_notice(host, &screens::current(host), strings, || screens::render_export_button(host, strings, Variant::Normal, Size::Medium)) }
             if host.may_have_external_client_notice() {
                 { render_live(stable_pane, |pane| outside::render_external_clients_notice(&pane.host, pane.words)) }

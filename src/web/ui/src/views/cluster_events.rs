@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use crate::{i18n::LayoutStrings as _, views::banner};
+use crate::i18n::LayoutStrings as _;
 use session::{
     PaneData, Position,
     view::{ElectionOutlook, Event},
@@ -92,7 +92,7 @@ fn describe_changes(
     if previous.playing != now.playing
         && !now.past
         && !waits_for_lesson
-        && !browser::element_exists(".time-bar--workbench :focus")
+        && !browser::element_exists(".time-bar__play :focus")
     {
         let text = if now.playing {
             strings.voice.running
@@ -151,7 +151,10 @@ fn describe_seek(
         return format!(
             "{what}{}{}{}{}",
             voice.full_stop,
-            banner::past_time_message(end.since(now.at.stamp.time), &now.branch, strings),
+            (strings.banner.before_now)(
+                &ui_base::drawing::formatting::format_precise_time(end.since(now.at.stamp.time)),
+                &now.branch
+            ),
             voice.sentence_separator,
             voice.rewind_help
         );

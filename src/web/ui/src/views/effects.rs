@@ -1,14 +1,26 @@
-//! Performs the effects that belong to the root component and to the Workbench.
+//! Performs the effects that belong to the root component and to the playground.
 
 use yew::prelude::*;
 
-use super::{frame, learn::go_editor, shortcuts_dialog, splitters};
+use super::{learn::go_editor, shortcuts_dialog, splitters};
 use ui_base::platform::{browser, focus, storage::Key};
+use ui_features::{screens, tab::Tab};
 use ui_host::{
-    effect::{AppEffect, Effect, Owner, WorkbenchEffect},
+    effect::{AppEffect, Effect, Owner, PlaygroundEffect},
     host::{Host, use_effect_owner},
 };
-use ui_terminal::program;
+
+/// On a busy machine Yew renders several keystrokes later, and a hidden prompt would miss them.
+fn show_all_panels_now(host: &Host) -> Option<()> {
+    let root = browser::document()?
+        .query_selector("[data-maximized]")
+        .ok()??;
+    host.ui()
+        .layout()
+        .maximized
+        .is_none()
+        .then(|| root.remove_attribute("data-maximized").ok())?
+}
 
 #[hook]
 pub(super) fn use_app_effects(host: &Host) {
@@ -16,7 +28,10 @@ pub(super) fn use_app_effects(host: &Host) {
     let perform = Callback::from(move |effect| {
         let Effect::App(effect) = effect else { return };
         match effect {
-            AppEffect::FocusPrompt => focus::focus_prompt(),
+            AppEffect::FocusPrompt => {
+                show_all_panels_now(&app);
+                focus::focus_prompt();
+            }
             AppEffect::SaveEdges(edges) => {
                 splitters::show_edges(&edges);
                 Key::PanelSizes.set(&edges.to_storage_string());
@@ -28,23 +43,22 @@ pub(super) fn use_app_effects(host: &Host) {
 }
 
 #[hook]
-pub(super) fn use_workbench_effects(host: &Host) {
+pub(super) fn use_playground_effects(host: &Host) {
     let app = host.clone();
     let perform = Callback::from(move |effect| {
-        let Effect::Workbench(effect) = effect else {
+        let Effect::Playground(effect) = effect else {
             return;
         };
         match effect {
-            WorkbenchEffect::ShowPanels(layout) => _ = frame::show_panels_now(layout),
-            WorkbenchEffect::SavePanels(panels) => frame::store_panel_layout(panels),
-            WorkbenchEffect::FocusTab(tab) => browser::focus_by_id(tab.id()),
-            WorkbenchEffect::ImportProgram(text) => {
-                program::import_program(&app, program::DEFAULT_FILE_NAME, &text);
+            PlaygroundEffect::FocusTab(tab) => {
+                browser::reveal_when_rendered(format!("#{}", tab.id()));
             }
-            WorkbenchEffect::ToggleShortcutsDialog => {
+            PlaygroundEffect::OpenEditor => go_editor::set_open(&app, true),
+            PlaygroundEffect::OpenLessons => screens::select_tab(&app, Tab::Lessons),
+            PlaygroundEffect::ToggleShortcutsDialog => {
                 browser::toggle_popover(shortcuts_dialog::DIALOG_ID);
             }
         }
     });
-    use_effect_owner(host, Some(Owner::Workbench), perform);
+    use_effect_owner(host, Some(Owner::Playground), perform);
 }

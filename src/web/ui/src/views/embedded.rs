@@ -1,4 +1,4 @@
-//! What the app shows in a blog post: the Learn view's pictures alone, on a clock that can wait for
+//! What the app shows in a blog post: the pictures alone, on a clock that can wait for
 //! the reader.
 
 use gloo::events::EventListener;
@@ -39,13 +39,13 @@ pub(super) fn use_view_changes() {
     });
 }
 
-/// Renders the pictures that `?view` names. Returns `None` if the URL needs the Workbench's panels.
+/// Renders the pictures that `?view` names. Returns `None` if the URL needs the whole app.
 pub(super) fn render_pictures(pane: &PanelProps) -> Option<Html> {
     let route = Route::current();
     let (has_cluster, has_store) = match route.get(Param::View)?.as_str() {
         // A block without a picture uses only the API.
         "none" if browser::is_in_iframe() => return Some(Html::default()),
-        // The lesson panel opens these.
+        // These need their own screens.
         _ if route.screen() != Screen::Start || route.has(Param::Article) => return None,
         "store" => (false, true),
         "members" => (true, false),

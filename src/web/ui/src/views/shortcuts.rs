@@ -23,7 +23,7 @@ use ui_host::host::{Host, Session};
 
 /// Handles Escape. An open popover or dialog is left to close itself. Otherwise, the first
 /// applicable action is taken: leave an explanation, discard an action that was attempted in the past, return to the
-/// present, clear the selection, or restore a maximized panel.
+/// present, clear the selection, restore a maximized panel, or close the details.
 fn on_escape(host: &Host, document: &Document) -> Option<()> {
     let open = document.query_selector(":popover-open, dialog[open]");
     if matches!(open, Ok(Some(_))) {
@@ -39,8 +39,9 @@ fn on_escape(host: &Host, document: &Document) -> Option<()> {
     } else if !host.try_dispatch(UiCommand::LeaveFuture)
         && !host.try_dispatch(UiCommand::Select(None))
     {
-        return host
-            .try_dispatch(LayoutCommand::Unmaximize.into())
+        let mut commands = [LayoutCommand::Unmaximize, LayoutCommand::CloseDetails].into_iter();
+        return commands
+            .any(|command| host.try_dispatch(command.into()))
             .then_some(());
     }
     Some(())

@@ -1,6 +1,5 @@
 //! The splitters between panels, following the ARIA window splitter pattern. Dragging or the arrow
-//! keys resize a panel, a double click or Delete resets its size, and Enter collapses or restores
-//! it.
+//! keys resize a panel, and a double click or Delete resets its size.
 //!
 //! A size is a fraction of the parent container. The style sheets read it from a CSS custom property
 //! on the root element, so a drag renders no component until it ends and reports the size to `UiState`.
@@ -12,7 +11,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use ui_base::{
-    command::{EdgePositions, LayoutCommand, Splitter, UiCommand, WindowShape},
+    command::{EdgePositions, Splitter, UiCommand},
     i18n::Strings,
     platform::{browser, keys::key_name},
 };
@@ -20,18 +19,15 @@ use ui_host::host::Host;
 
 /// The distance that an arrow key moves a splitter, in thousandths of the container.
 const ARROW_KEY_STEP: f64 = 20.0;
-/// A panel collapses when it is dragged smaller than this size, in thousandths of the container.
-const COLLAPSE_THRESHOLD: f64 = 50.0;
+/// The minimum size of a resized panel, in thousandths of the container.
+const MIN_PANEL_SIZE: f64 = 50.0;
 /// The maximum size of a resized panel, in thousandths of the container.
 const MAX_PANEL_SIZE: f64 = 850.0;
 
 /// Sets the size properties of all panels.
 pub fn show_edges(edges: &EdgePositions) {
-    for shape in WindowShape::ALL {
-        for splitter in Splitter::ALL {
-            let property = splitter.css_property(shape);
-            set_size_property(&property, edges.get(&property).map(f64::from));
-        }
+    for property in Splitter::ALL.map(Splitter::css_property) {
+        set_size_property(&property, edges.get(&property).map(f64::from));
     }
 }
 
@@ -65,20 +61,8 @@ pub struct DragStart {
 
 /// Measures the panel that a splitter resizes. Returns the panel's size in thousandths of its
 /// container, and the container's size in pixels.
-fn measure_panel(splitter: Splitter, element: &Element, is_vertical: bool) -> Option<(f64, f64)> {
-    // The timeline's splitter is wrapped in a landmark.
-    let element = element
-        .closest(".seam-region")
-        .ok()?
-        .unwrap_or_else(|| element.clone());
-    let panel = if splitter == Splitter::Lesson {
-        // The lesson's dialogs lie between it and the splitter.
-        element.parent_element()?.query_selector(".lesson").ok()??
-    } else if splitter.is_in_playground() {
-        element.previous_element_sibling()?
-    } else {
-        element.next_element_sibling()?
-    };
+fn measure_panel(element: &Element, is_vertical: bool) -> Option<(f64, f64)> {
+    let panel = element.previous_element_sibling()?;
     // A wrapper element has no width of its own, so measure its first child instead.
     let first = panel.first_element_child();
     let panel = first.filter(|_| panel.client_width() == 0).unwrap_or(panel);
@@ -101,8 +85,6 @@ fn measure_panel(splitter: Splitter, element: &Element, is_vertical: bool) -> Op
 #[derive(Clone)]
 pub struct Splitters {
     host: Host,
-    /// The current window shape, which determines the panel layout.
-    pub shape: WindowShape,
     /// The drag in progress, if any.
     pub drag_start: Rc<Cell<Option<DragStart>>>,
     pub strings: &'static Strings,
@@ -110,10 +92,9 @@ pub struct Splitters {
 
 /// Returns the state for the splitters of one screen.
 #[hook]
-pub fn use_splitters(host: &Host, shape: WindowShape, strings: &'static Strings) -> Splitters {
+pub fn use_splitters(host: &Host, strings: &'static Strings) -> Splitters {
     Splitters {
         host: host.clone(),
-        shape,
         drag_start: use_memo((), |()| Cell::default()),
         strings,
     }
@@ -122,15 +103,14 @@ pub fn use_splitters(host: &Host, shape: WindowShape, strings: &'static Strings)
 impl Splitters {
     /// Reports a panel's new size. `None` restores its default.
     fn save_size(&self, splitter: Splitter, size: Option<f64>) {
-        let size = size.map(|size| size.clamp(COLLAPSE_THRESHOLD, MAX_PANEL_SIZE).round() as u32);
-        self.host
-            .dispatch(UiCommand::MoveEdge(splitter, self.shape, size));
+        let size = size.map(|size| size.clamp(MIN_PANEL_SIZE, MAX_PANEL_SIZE).round() as u32);
+        self.host.dispatch(UiCommand::MoveEdge(splitter, size));
     }
 
     /// Resizes the panel, within the allowed range, and updates the splitter's `aria-valuenow`.
     fn resize(&self, splitter: Splitter, element: &Element, size: f64) {
-        let size = size.clamp(COLLAPSE_THRESHOLD, MAX_PANEL_SIZE);
-        set_size_property(&splitter.css_property(self.shape), Some(size));
+        let size = size.clamp(MIN_PANEL_SIZE, MAX_PANEL_SIZE);
+        set_size_property(&splitter.css_property(), Some(size));
         drop(element.set_attribute("aria-valuenow", &format!("{}", (size / 10.0) as u32)));
     }
 
@@ -138,15 +118,15 @@ impl Splitters {
     /// actual size.
     fn on_focus(&self, splitter: Splitter, event: &FocusEvent) -> Option<()> {
         let element: Element = event.target()?.dyn_into().ok()?;
-        let (size, _) = measure_panel(splitter, &element, splitter.is_vertical(self.shape))?;
+        let (size, _) = measure_panel(&element, splitter != Splitter::Store)?;
         let percent = format!("{}", (size / 10.0) as u32);
         element.set_attribute("aria-valuenow", &percent).ok()
     }
 
     fn on_pointer_down(&self, splitter: Splitter, event: &PointerEvent) -> Option<()> {
         let element: Element = event.target()?.dyn_into().ok()?;
-        let is_vertical = splitter.is_vertical(self.shape);
-        let (size, container_px) = measure_panel(splitter, &element, is_vertical)?;
+        let is_vertical = splitter != Splitter::Store;
+        let (size, container_px) = measure_panel(&element, is_vertical)?;
         let pointer_start = pointer_position(event, is_vertical);
         self.drag_start.set(Some(DragStart {
             pointer_start,
@@ -160,15 +140,11 @@ impl Splitters {
     /// Returns `None` if no drag is in progress or the pointer has not moved.
     fn dragged_size(&self, splitter: Splitter, event: &PointerEvent) -> Option<f64> {
         let drag_start = self.drag_start.get()?;
-        let moved = (pointer_position(event, splitter.is_vertical(self.shape))
+        let moved = (pointer_position(event, splitter != Splitter::Store)
             - drag_start.pointer_start)
             * 1_000.0
             / drag_start.container_px;
-        (moved != 0.0).then_some(if splitter.resizes_previous_panel(self.shape) {
-            drag_start.size + moved
-        } else {
-            drag_start.size - moved
-        })
+        (moved != 0.0).then_some(drag_start.size + moved)
     }
 
     fn on_pointer_move(&self, splitter: Splitter, event: &PointerEvent) -> Option<()> {
@@ -179,38 +155,25 @@ impl Splitters {
 
     fn on_pointer_up(&self, splitter: Splitter, event: &PointerEvent) -> Option<()> {
         let requested = self.dragged_size(splitter, event);
-        let (drag_start, size) = (self.drag_start.take()?, requested?);
-        if size >= COLLAPSE_THRESHOLD || splitter.is_in_playground() {
-            self.save_size(splitter, Some(size));
-        } else {
-            self.reset_size(splitter);
-        }
-        // Crossing the threshold in either direction collapses or restores the panel.
-        if (size < COLLAPSE_THRESHOLD) != (drag_start.size < COLLAPSE_THRESHOLD) {
-            self.host.dispatch(LayoutCommand::ToggleCollapsed(splitter));
-        }
+        self.drag_start.take()?;
+        self.save_size(splitter, Some(requested?));
         Some(())
     }
 
     fn reset_size(&self, splitter: Splitter) {
-        set_size_property(&splitter.css_property(self.shape), None);
+        set_size_property(&splitter.css_property(), None);
         self.save_size(splitter, None);
     }
 
     fn on_key_down(&self, splitter: Splitter, event: &KeyboardEvent) -> Option<()> {
         let element: Element = event.target()?.dyn_into().ok()?;
-        let is_vertical = splitter.is_vertical(self.shape);
-        let (size, _) = measure_panel(splitter, &element, is_vertical)?;
+        let is_vertical = splitter != Splitter::Store;
+        let (size, _) = measure_panel(&element, is_vertical)?;
         let delta = match (key_name(event).as_str(), is_vertical) {
             ("ArrowRight", true) | ("ArrowDown", false) => ARROW_KEY_STEP,
             ("ArrowLeft", true) | ("ArrowUp", false) => -ARROW_KEY_STEP,
             ("Home", _) => -MAX_PANEL_SIZE,
             ("End", _) => MAX_PANEL_SIZE,
-            ("Enter", _) => {
-                event.prevent_default();
-                self.host.dispatch(LayoutCommand::ToggleCollapsed(splitter));
-                return None;
-            }
             ("Delete" | "Backspace", _) => {
                 event.prevent_default();
                 self.reset_size(splitter);
@@ -219,11 +182,7 @@ impl Splitters {
             _ => return None,
         };
         event.prevent_default();
-        let size = if splitter.resizes_previous_panel(self.shape) {
-            size + delta
-        } else {
-            size - delta
-        };
+        let size = size + delta;
         self.resize(splitter, &element, size);
         self.save_size(splitter, Some(size));
         Some(())
@@ -242,16 +201,12 @@ fn pointer_position(event: &PointerEvent, is_vertical: bool) -> f64 {
 
 pub fn render_splitter(splitters: &Splitters, splitter: Splitter) -> Html {
     let [press, drag, release, reset, key, focus] = std::array::from_fn(|_| splitters.clone());
-    let is_vertical = splitter.is_vertical(splitters.shape);
+    let is_vertical = splitter != Splitter::Store;
     let strings = &splitters.strings.app;
-    let help = match splitter.is_in_playground() {
-        true => strings.edge_help,
-        false => strings.divider_help,
-    };
     html! {
         <div class="seam" role="separator" tabindex="0" data-seam={splitter.css_name()}
             aria-orientation={if is_vertical { "vertical" } else { "horizontal" }}
-            aria-label={strings.dividers[splitter as usize]} title={help}
+            aria-label={strings.dividers[splitter as usize]} title={strings.edge_help}
             aria-valuemin="5" aria-valuemax="85" aria-valuenow="40"
             onfocus={move |event: FocusEvent| { focus.on_focus(splitter, &event); }}
             onpointerdown={move |event: PointerEvent| { press.on_pointer_down(splitter, &event); }}

@@ -1,8 +1,7 @@
-//! The fixed canvas sizes on which the Workbench's cluster diagram is drawn. A panel shows the canvas
-//! that fits it, scaled up. Because there are few sizes, the build can prerender the initial
-//! diagram for every window. `src/web/ui/src/first.js` chooses among them by the same rule.
+//! The fixed canvas sizes on which the cluster diagram with every message is drawn. A panel shows the canvas
+//! that fits it, scaled up. Because there are few sizes, tests can check each for overlaps.
 
-use super::{Size, svg_number};
+use super::Size;
 
 /// The available canvas widths. Each is roughly 15% larger than the previous one.
 const CANVAS_WIDTHS: [f64; 11] = [
@@ -39,21 +38,6 @@ impl CanvasSizes<'_> {
         Size::new(
             largest_fitting_step(&CANVAS_WIDTHS, panel.w / scale),
             largest_fitting_step(self.heights, panel.h / scale),
-        )
-    }
-
-    /// Serializes the parameters of `for_panel` as JSON, for `src/web/ui/src/first.js`.
-    #[must_use]
-    pub fn to_json(&self) -> String {
-        let list = |all: &[f64]| {
-            let all: Vec<String> = all.iter().copied().map(svg_number).collect();
-            all.join(",")
-        };
-        let natural = list(&[self.natural_size.w, self.natural_size.h, MAX_SCALE]);
-        format!(
-            "[[{natural}],[{}],[{}]]",
-            list(&CANVAS_WIDTHS),
-            list(self.heights)
         )
     }
 }

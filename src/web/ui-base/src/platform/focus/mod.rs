@@ -25,7 +25,7 @@ use crate::platform::browser;
 
 /// The selector for the panels in which single-key shortcuts apply while they have the focus.
 pub const PANEL_SELECTOR: &str =
-    ".app > .header, .time-bar--workbench, .lesson, section.cluster, .panel.inspector, .timeline";
+    "[data-tab=playground] :is(.header, .time-bar, .stage, .learn-cluster, .log, .panel.inspector)";
 /// The selector for elements that leave the focus on the prompt when clicked. Marks and dots are
 /// excluded: they keep the focus, so that arrow keys can navigate from them.
 const CLICK_RETURNS_TO_PROMPT: &str = "button, summary, a[href], .scene, [data-explains]";

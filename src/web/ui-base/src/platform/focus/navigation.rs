@@ -8,12 +8,12 @@ use super::{closest, focus_without_scrolling, target_element};
 
 /// The selector for the regions that F6 cycles through. The console has three: its header,
 /// its transcript and its prompt.
-const REGION_SELECTOR: &str = ".app > .header, .notice-bar, .banner, .lesson, section.cluster, \
-                       .terminal > .panel__head, .shell, .composer, .panel.inspector, .timeline, \
-                       .time-bar--workbench, .places";
-/// The selector suffix for the Raft log and the endpoint picker, which only F6 treats as separate regions.
-/// Arrow keys can't leave the prompt for the picker.
-const F6_ONLY_REGIONS: &str = ", .log, .endpoint";
+const REGION_SELECTOR: &str = "[data-tab=playground] > .header, .notice-bar, .lesson, .stage, \
+                       .terminal > .panel__head, .shell, .composer, .panel.inspector, .time-bar, \
+                       [data-tab=playground] main > :is(.store, .learn-cluster, .learn-inspector, .learn-editor)";
+/// The selector suffix for the Raft log, the endpoint picker and the end of the time bar, which only F6 treats as
+/// separate regions. Arrow keys can't leave the prompt or the slider.
+const F6_ONLY_REGIONS: &str = ", .log, .endpoint, .time-bar__state";
 /// The selector for the element that gets the focus on entering a region. Regions without one use
 /// their first tab stop.
 const REGION_ENTRY_POINTS: &str =

@@ -5,7 +5,7 @@ use super::{Mode, Param, Route};
 /// What the app shows. Stages and steps count from 0 here, and from 1 in a URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Screen {
-    /// The first screen of the tour, or the Workbench without a lesson.
+    /// The first screen of the tour, or the playground with `Mode::Workbench`.
     Start,
     Tour {
         stage: usize,

@@ -26,12 +26,10 @@ pub enum Key<'a> {
     Verbosity,
     /// Whether lessons show etcdctl commands or Go code.
     CodeLanguage,
-    /// The view to start in.
+    /// The playground's mode. Only earlier releases let the user choose the Workbench's.
     Mode,
-    /// The Workbench's panel layout.
-    Panels,
-    /// The panels to prerender, for each window shape.
-    StartupPanels,
+    /// Present if the user has closed the logs beside the cluster.
+    ClosedLogs,
     PanelSizes,
     /// Present if the user turned off the suggestions at the prompt.
     Suggestions,
@@ -112,8 +110,7 @@ impl Key<'_> {
             Self::Verbosity => ("telling", "", Kind::Setting),
             Self::CodeLanguage => ("code", "", Kind::Setting),
             Self::Mode => ("mode", "", Kind::Setting),
-            Self::Panels => ("panels", "", Kind::Setting),
-            Self::StartupPanels => ("frame", "", Kind::Setting),
+            Self::ClosedLogs => ("closed-logs", "", Kind::Setting),
             Self::PanelSizes => ("sizes", "", Kind::Setting),
             Self::Suggestions => ("next", "", Kind::Setting),
             Self::CommandHistory => ("history", "", Kind::Setting),

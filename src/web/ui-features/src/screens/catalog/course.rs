@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::{Catalog, render_lesson_row};
+use super::Catalog;
 use crate::{
     guide::render_up_next,
     i18n::FeatureStrings as _,
@@ -57,14 +57,11 @@ pub(super) fn render_progress(catalog: &Catalog<'_>) -> Html {
 }
 
 pub(super) fn render_course(catalog: &Catalog<'_>) -> Html {
-    let entry = |(index, summary)| match catalog.is_in_learn {
-        true => render_lesson_card(catalog, index, summary),
-        false => render_lesson_row(catalog, summary),
-    };
+    let entry = |(index, summary)| render_lesson_card(catalog, index, summary);
     html! {
         <>
             { section_title("course", (catalog.words.catalog().track)(Track::Core), "") }
-            <ul class={if catalog.is_in_learn { "cards catalog__course" } else { "list" }} data-testid="track-core">
+            <ul class="cards catalog__course" data-testid="track-core">
                 { for core_lessons(catalog).enumerate().map(entry) }
             </ul>
             if catalog.done.is_course_complete() { { render_next_steps(catalog) } }

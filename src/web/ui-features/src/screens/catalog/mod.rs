@@ -1,6 +1,5 @@
 //! The lesson catalog: a search box, the core course, the electives grouped by goal, the
-//! challenges and the material for teachers. The catalog is a full page in the Learn view, and part
-//! of the lesson panel in the Workbench view.
+//! challenges and the material for teachers.
 
 mod course;
 mod own_files;
@@ -126,13 +125,8 @@ pub(super) fn CatalogScreen(context: &Context) -> Html {
             search,
         })
     };
-    let title = if context.is_in_learn {
-        context.words.learn().lessons
-    } else {
-        ""
-    };
     Frame {
-        title,
+        title: context.words.learn().lessons,
         is_catalog: true,
         ..Frame::default()
     }
@@ -163,13 +157,13 @@ fn render_catalog(catalog: &Catalog<'_>) -> Html {
         <div class={classes!("stack", has_request.then_some("catalog__aside"))}>
             { course::render_continue_button(catalog) }
             <div class="page__tools">
-                if catalog.is_in_learn { <Button variant={Variant::Quiet} {target} {onclick}>{ catalog.words.lecture().for_teachers }</Button> }
+                <Button variant={Variant::Quiet} {target} {onclick}>{ catalog.words.lecture().for_teachers }</Button>
                 <Button variant={Variant::Quiet} title={strings.stays_local} onclick={open_snapshot}>{ strings.open_snapshot }</Button>
             </div>
         </div>
     };
     html! {
-        <Page test_id="catalog" is_in_panel={!catalog.is_in_learn} top={course::render_progress(catalog)} {heading} text={about}
+        <Page test_id="catalog" top={course::render_progress(catalog)} {heading} text={about}
             guide={search::render_search_box(catalog)} {foot}>
             if let Some(found) = &catalog.search.results {
                 if lecture::is_search_for_lectures(&catalog.search.query) { <section class="card">{ teaching::render_teacher_section(catalog.context) }</section> }

@@ -9,7 +9,7 @@ use crate::{
     screens::{
         current::highlighted_tab,
         frame::Context,
-        navigation::{Origin, Prepared, reveal_lesson_panel, words},
+        navigation::{Origin, Prepared, words},
         saved_progress::SavedProgress,
         session_local::SessionLocal,
     },
@@ -94,15 +94,6 @@ pub(super) fn use_controller(context: &Context) -> Controller {
         redraw: use_force_update(),
         should_focus_result: use_mut_ref(|| false),
     };
-    let opened = controller.clone();
-    use_effect_with(context.session_id, move |_| {
-        if opened.host.is_newly_opened_session_active()
-            && opened.attempt().gradings == 0
-            && opened.grade().is_some()
-        {
-            reveal_lesson_panel(&opened.host);
-        }
-    });
     let should_focus = controller.should_focus_result.clone();
     use_effect(move || {
         if should_focus.take() {

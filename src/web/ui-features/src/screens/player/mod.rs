@@ -1,4 +1,4 @@
-//! The screen of a lesson, in both views.
+//! The screen of a lesson.
 //!
 //! `session::play::Player` decides which step is shown and whether it is done. This module holds only
 //! UI state, such as the user's answers and the number of hints requested.
@@ -35,7 +35,7 @@ use actions::{AutoplayPhase, LessonController};
 pub(super) use clicker::play_to_end_of_step;
 pub use detour::detour_note;
 pub(super) use homework::load_answers;
-use lesson::{Lesson, Picture};
+use lesson::Lesson;
 pub(super) use opening::{
     open_custom_lesson, prepare_active_lesson, prepare_homework, prepare_lesson,
     prepare_linked_lesson, show_step,
@@ -46,13 +46,9 @@ use session::{
     play::{LessonSource, Progress},
 };
 use ui_base::{
-    command::{InspectorTab, LayoutCommand},
     drawing::memo::AlwaysEqual,
     name_map::NameMap,
-    platform::{
-        browser,
-        route::{Param, Route, Screen},
-    },
+    platform::{browser, route::Screen},
     prefs,
 };
 use ui_host::host::{Host, Session};
@@ -110,17 +106,6 @@ pub(super) fn use_active_lesson(host: &Host) -> ActiveLesson {
     let shown = open
         .as_ref()
         .and_then(|(_, lesson, progress)| lesson.steps.get(progress.current_step));
-    let tab = shown.and_then(|step| {
-        step.shown
-            .iter()
-            .find_map(|picture| inspector_tab(*picture))
-    });
-    let tab_host = host.clone();
-    use_effect_with(tab.filter(|_| !host.is_learn_view()), move |tab| {
-        if tab.is_some() && !Route::current().has(Param::View) {
-            tab_host.dispatch(LayoutCommand::PreselectTab(*tab));
-        }
-    });
     let step = open.as_ref().map(|(.., progress)| progress.current_step);
     use_step_program(host, step, shown.and_then(|step| step.program.clone()));
     let rendered = controller.clone();
@@ -322,21 +307,6 @@ fn scroll_to_explanation() {
             browser::scroll_within_panel(selector);
         }
     }
-}
-
-/// Returns the Workbench inspector tab that corresponds to a lesson diagram, if there
-/// is one.
-const fn inspector_tab(picture: Picture) -> Option<InspectorTab> {
-    Some(match picture {
-        Picture::Store => InspectorTab::Revisions,
-        Picture::Heap => InspectorTab::Leases,
-        Picture::Votes | Picture::Why => InspectorTab::Decisions,
-        Picture::Request => InspectorTab::Request,
-        Picture::Storage | Picture::Pages => InspectorTab::Storage,
-        Picture::Program => InspectorTab::Program,
-        Picture::Redis => InspectorTab::Redis,
-        Picture::Cluster | Picture::Log | Picture::Majorities | Picture::Terminal => return None,
-    })
 }
 
 /// Returns the key under which the answer to a step's question is stored.

@@ -16,7 +16,7 @@ use lesson::{Lesson, is_in_course, parse};
 use session::play::{self, LessonSource};
 use ui_base::platform::{
     browser,
-    route::{Mode, Param, Route, Screen},
+    route::{Param, Route, Screen},
 };
 use ui_host::host::{Host, Session};
 
@@ -34,10 +34,8 @@ fn open_player(host: &Host) {
         .read(LessonVersion::of)
         .as_ref()
         .and_then(library::cached);
-    // The Learn view plays a lesson with stages in its Tour tab.
-    if let Some(lesson) =
-        lesson.filter(|lesson| host.mode() == Mode::Workbench || !lesson.has_stages())
-    {
+    // A lesson with stages plays in the Tour tab.
+    if let Some(lesson) = lesson.filter(|lesson| !lesson.has_stages()) {
         host.ensure_step_player(&lesson);
     }
 }

@@ -20,10 +20,7 @@ use ui_base::{
         icon::Glyph,
         prose::{render_prose, strip_markup},
     },
-    platform::{
-        announce::Announcement,
-        route::{Mode, Screen},
-    },
+    platform::{announce::Announcement, route::Screen},
 };
 
 /// A step with no more text than this has room to show its commands in full.
@@ -52,7 +49,6 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
         .iter()
         .take(props.hints)
         .filter(|_| step.task.is_none());
-    let is_workbench = props.host.0.mode() == Mode::Workbench;
     let is_brief = step.task.is_none()
         && step.says.iter().map(|text| text.en.len()).sum::<usize>() <= BRIEF_TEXT_BYTES;
     let (foot, mut controls) = detour::way_back(props)
@@ -91,7 +87,7 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
                 if is_finished && props.homework.is_none() && props.seen.data_loss_at.is_none() && !step.damage.is_empty() {
                     { figure_index::render_data_loss_button(props, lesson, strings.see_failure) }
                 }
-                if let Some(shown) = lesson.figure.as_ref().filter(|_| lesson.is_rule_disabled() || is_workbench || (is_last && is_finished)) {
+                if let Some(shown) = lesson.figure.as_ref().filter(|_| lesson.is_rule_disabled() || (is_last && is_finished)) {
                     { figure::render_raft_rule_box(props, lesson, shown) }
                 }
                 if is_last && is_finished { { render_lesson_end(props, lesson) } }

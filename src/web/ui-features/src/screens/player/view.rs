@@ -1,4 +1,4 @@
-//! Draws a lesson: one step, with its pictures in the Learn view or in the Workbench's panel. It
+//! Draws a lesson: one step, with its pictures. It
 //! renders only when its props change, not on every simulation event.
 
 use std::{
@@ -14,7 +14,7 @@ use crate::{
     homework::{Answers, AssignButton, Assignment, HomeworkBar},
     i18n::FeatureStrings as _,
     screens::{
-        frame::{Context, Frame, PageTitle, render_announcement},
+        frame::{Context, PageTitle, render_announcement},
         pictures::Pictures,
     },
 };
@@ -198,19 +198,6 @@ pub(super) fn LessonView(props: &Props) -> Html {
         lesson.steps.len()
     );
     let announcement = progress_announcement(props);
-    if !props.is_in_learn {
-        let frame = Frame {
-            title,
-            parent: lesson.figure.as_ref().map(|_| Screen::Figures),
-            can_leave: true,
-            announcement,
-            ..Frame::default()
-        };
-        return frame.render(
-            props,
-            html! { <div class="guide player">{ render_step_player(props, lesson) }</div> },
-        );
-    }
     let is_task = lesson
         .steps
         .get(step - 1)

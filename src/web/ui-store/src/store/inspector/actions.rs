@@ -7,7 +7,7 @@ use super::InspectorProps;
 use crate::i18n::StoreStrings as _;
 use playground_logic::{Action, ActionKind, Step};
 use ui_base::{
-    command::{LayoutCommand, PanelId, UiCommand},
+    command::UiCommand,
     components::{Button, Segmented, Size},
     platform::announce::Announcement,
 };
@@ -32,7 +32,6 @@ fn perform(host: &Host, action: &Action, is_second_press: bool) {
     match &action.step {
         Ok(Step::Type(command)) if action.kind.acts_at_once() => host.run_line(&command.text),
         Ok(Step::Type(command)) => {
-            host.dispatch(LayoutCommand::RevealPanel(PanelId::Terminal));
             host.dispatch(match is_second_press && !needs_editing(&action.kind) {
                 true => UiCommand::RunProposedCommand(command.clone()),
                 false => UiCommand::ProposeCommand(command.clone()),

@@ -84,6 +84,7 @@ pub(super) fn details(context: &Context<'_>, index: usize) -> Details {
             (Power::Frozen, _) => strings.frozen,
             (_, Role::Leader) => strings.leader,
             (_, Role::Candidate) => strings.candidate,
+            (_, Role::PreCandidate) => strings.pre_vote,
             _ if member.learner => strings.learner,
             _ => strings.follower,
         };

@@ -1,5 +1,5 @@
 //! The inspector (`style/inspector.css`): the details of the selected key, revision, prefix, lease,
-//! watch or member, followed by the commands that act on it. The playground, the Workbench and the
+//! watch or member, followed by the commands that act on it. The playground, the details and the
 //! store diagram of a lesson all show this one component.
 
 mod actions;

@@ -5,7 +5,7 @@ use yew::AttrValue;
 use super::Usage;
 use crate::i18n::TerminalStrings as _;
 use session::{FIRST_SHELL, view::Shell};
-use ui_host::PanelProps;
+use ui_host::{PanelProps, active_shell::has_opened_shell};
 
 /// A client that a lesson names.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,21 +53,27 @@ impl<'a> Clients<'a> {
         if let Some(index) = clients.choices.iter().position(|name| clients.is_own(name)) {
             clients.choices[..=index].rotate_right(1);
         }
-        if usage == Usage::Playground || clients.choices.len() < 2 {
+        if clients.has_single_prompt() || clients.choices.len() < 2 {
             clients.choices.clear();
         }
         clients
     }
 
-    /// Whether the Learn view calls the shell "you". The Workbench uses the shells' own names.
+    fn has_single_prompt(&self) -> bool {
+        self.usage == Usage::Playground && !has_opened_shell(&self.pane.host)
+    }
+
+    /// Whether the console calls the shell "you".
     fn is_own(&self, shell: &str) -> bool {
         match self.usage {
             Usage::Workbench => false,
-            Usage::Playground => shell.starts_with("shell "),
-            Usage::Following | Usage::Solving => self.pane.host.read(|session| {
-                [FIRST_SHELL, session.prompt_shell()].contains(&shell)
-                    || session.was_shell_left(shell)
-            }),
+            Usage::Playground if self.has_single_prompt() => shell.starts_with("shell "),
+            Usage::Playground | Usage::Following | Usage::Solving => {
+                self.pane.host.read(|session| {
+                    [FIRST_SHELL, session.prompt_shell()].contains(&shell)
+                        || session.was_shell_left(shell)
+                })
+            }
         }
     }
 

@@ -60,7 +60,7 @@ pub(super) struct Props {
     pub live_host: Option<Host>,
     /// The name of the command's client, if there are several.
     pub client: Option<AttrValue>,
-    /// The Workbench's selection.
+    /// The selection, with `Usage::Workbench`.
     pub follow: Option<SharedSelection>,
     /// The kind and name of the command's job, while that runs.
     pub job: Option<(JobKind, String)>,
@@ -118,7 +118,7 @@ fn revision_label(revision: u64) -> String {
     format!("rev {revision}")
 }
 
-/// Screen readers hear of the cluster's changes from one place, whichever screen is open. The Workbench
+/// Screen readers hear of the cluster's changes from one place, whichever screen is open. `Usage::Workbench`
 /// also confirms each fault here.
 fn render_event(props: &Props) -> Html {
     let Props {
@@ -167,7 +167,7 @@ fn render_command(props: &Props, output: &CommandOutput, diff: Option<ReleaseDif
     } = props;
     let (StableHost(host), strings) = (&props.host, words.console());
     let time = format_minutes_seconds(entry.at.stamp.time);
-    // The Workbench shows the revision on a button of its own.
+    // A traced command has its revision on a button of its own.
     let revision = entry.revision.filter(|_| props.follow.is_none());
     let margin_text = match (revision, output.last_printed_at) {
         (Some(revision), _) => revision_label(revision),

@@ -11,7 +11,6 @@ use crate::{
         menu::{ConsoleMenu, render_menu},
     },
 };
-use ui_base::{components::IconButton, drawing::icon::Glyph};
 
 /// Returns whether the console is enlarged, and its head.
 #[hook]
@@ -24,7 +23,7 @@ pub(super) fn use_head(parts: Parts<'_>) -> (bool, Html) {
         change,
     } = parts;
     let (words, usage, own_shell) = (pane.words, props.usage, &scope.own_shell);
-    let (is_enlarged, enlarge_button) = use_enlarge_button(&pane.host, words);
+    let (is_enlarged, enlarge_button) = use_enlarge_button(&pane.host, !usage.is_guided(), words);
     let copy_status = use_state_eq(|| "");
     let has_choice = !clients.choices.is_empty();
     let closable = has_choice.then(|| (own_shell.as_str(), clients.name(own_shell)));
@@ -47,22 +46,20 @@ pub(super) fn use_head(parts: Parts<'_>) -> (bool, Html) {
     let menu = ConsoleMenu {
         host: &pane.host,
         strings: words,
-        items: html! { <>{ props.menu_items.clone() }{ shells::render_shell_items(pane, usage, closable) }</> },
+        items: html! { <>{ props.menu_items.clone() }{ shells::render_shell_items(pane, usage, closable) }{ props.last_menu_items.clone() }</> },
         on_find: &change.reform(Change::Search),
         copy_status: &copy_status,
     };
-    let is_playground = usage == Usage::Playground;
+    let is_playground = !usage.is_guided();
     let head = html! {
         <>
             <div class="panel__head">
                 <h2 class={if is_playground || !chips.is_empty() { "unseen" } else { "panel__title" }}>{ words.console().region }</h2>
                 if is_playground {
                     { props.tools.clone() }
+                    if usage == Usage::Workbench { { enlarge_button } }
                 } else {
                     { chips.render() }
-                    if usage == Usage::Workbench {
-                        <IconButton icon={Glyph::Plus} label={words.terminal().new_shell} onclick={shells::new_shell_handler(pane, false)} />
-                    }
                     <span class="grow" />
                     { enlarge_button }
                 }

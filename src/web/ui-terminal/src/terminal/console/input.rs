@@ -47,7 +47,7 @@ pub(super) fn use_input(
     let has_choice = !clients.choices.is_empty();
     html! {
         <div class="composer" data-shell={shell.name.clone()} data-testid={(!target.has_chip && !has_choice).then(|| format!("shell-{}", shell.name))}>
-            if usage != Usage::Workbench { { footer::render_past_question(pane) } }
+            { footer::render_past_question(pane) }
             { footer::render_reading_label(pane, shell) }
             if let Some(editing) = host.edited_file(&shell.name) {
                 <Editor host={host.clone()} {words} shell={shell.name.clone()} {editing} />

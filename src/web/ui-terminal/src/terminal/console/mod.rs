@@ -93,6 +93,8 @@ pub struct Props {
     /// Further items of the console's menu.
     #[prop_or_default]
     pub menu_items: Html,
+    #[prop_or_default]
+    pub last_menu_items: Html,
     /// An entry of the screen's own, such as a scene's task. It follows what happened before its time.
     #[prop_or_default]
     pub introduction: Option<(Micros, Html)>,

@@ -1,4 +1,4 @@
-//! Opens and closes shells, outside the playground.
+//! Opens and closes shells.
 
 use yew::prelude::*;
 
@@ -13,14 +13,15 @@ use ui_base::{
 };
 use ui_host::{
     PanelProps,
-    active_shell::{open_shell, select_shell},
+    active_shell::{offer_shells, open_shell, select_shell},
     host::Input,
 };
 
 /// Returns a click handler that opens a shell and chooses it. A Go shell runs Go code line by line.
-pub(super) fn new_shell_handler(pane: &PanelProps, is_go: bool) -> Callback<MouseEvent> {
+fn new_shell_handler(pane: &PanelProps, is_go: bool) -> Callback<MouseEvent> {
     let (host, words) = (pane.host.clone(), pane.words);
     Callback::from(move |_| {
+        offer_shells(&host);
         let name = open_shell(&host, is_go);
         // In the past, the user first has to agree to a new branch.
         if host.read(|session| session.shell_state(&name)).is_some() {
@@ -51,11 +52,12 @@ pub(super) fn render_shell_items(
         html! { <MenuItem {onclick}>{ (strings.close)(&name) }</MenuItem> }
     });
     html! {
-        if usage == Usage::Workbench {
-            <MenuItem act="go-shell" onclick={new_shell_handler(pane, true)}>{ strings.new_go_shell }</MenuItem>
-            { close }
-        } else if usage != Usage::Playground && !pane.host.is_display_only() {
-            <MenuItem onclick={new_shell_handler(pane, false)}>{ strings.new_shell }</MenuItem>
+        if !pane.host.is_display_only() {
+            <MenuItem act="new-shell" onclick={new_shell_handler(pane, false)}>{ strings.new_shell }</MenuItem>
+            if !usage.is_guided() {
+                <MenuItem act="go-shell" onclick={new_shell_handler(pane, true)}>{ strings.new_go_shell }</MenuItem>
+                { close }
+            }
         }
     }
 }

@@ -178,6 +178,12 @@ impl TranscriptView<'_> {
             }
             let is_renewal = output_of(entry)
                 .is_some_and(|output| matches!(output.client, Some(JobKind::Renewing { .. })));
+            // Routine renewals are shown when the user selects their job.
+            if output_of(entry).is_some_and(|output| output.renewals > 0 && !output.is_start)
+                && self.shared.usage == Usage::Playground
+            {
+                continue;
+            }
             job_entries = if is_command(entry) {
                 0
             } else {

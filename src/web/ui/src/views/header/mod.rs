@@ -1,15 +1,21 @@
 //! The header of every screen, and its menu.
 
-mod workbench_items;
+mod items;
 
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
+pub(crate) use items::SessionItems;
+use items::{CommonItems, render_shortcut_items};
 use ui_base::{
+    command::LayoutCommand,
     components::{Button, IconButton, Menu, MenuItem, Target, Variant},
     drawing::icon::{Glyph, logo},
     manual,
-    platform::route::{Mode, Route, Screen, history},
+    platform::{
+        route::{Mode, Route, Screen, history},
+        storage::Key,
+    },
     prefs::{Prefs, Theme},
 };
 use ui_features::{
@@ -19,14 +25,23 @@ use ui_features::{
     tab::Tab,
 };
 use ui_host::{host::StableHost, snapshot_viewer};
-use workbench_items::{CommonItems, SessionItems, render_tool_items};
 
 const MENU_ID: &str = "menu";
+
+/// The menu items that only some screens have.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Tools {
+    None,
+    /// The playground's keyboard shortcuts.
+    Shortcuts,
+    /// The details of the cluster on which a lesson or a challenge runs.
+    Details,
+}
 
 #[derive(Properties)]
 pub(super) struct Props {
     pub(super) host: StableHost,
-    pub(super) mode: Mode,
+    pub(super) tools: Tools,
     pub(super) tab: Tab,
     pub(super) is_presenting: bool,
     pub(super) shared_view: Option<SharedView>,
@@ -36,8 +51,8 @@ pub(super) struct Props {
     pub(super) settings: Route,
     pub(super) prefs: Prefs,
     pub(super) on_prefs: Callback<Prefs>,
-    /// Switches to the other view. A Workbench in an iframe has no other view, and no tabs.
-    pub(super) on_switch: Option<Callback<MouseEvent>>,
+    /// An iframe has no tabs, unless it shows the app as a whole.
+    pub(super) has_tabs: bool,
     /// The list of a lecture's parts.
     #[prop_or_default]
     pub(super) children: Html,
@@ -47,7 +62,7 @@ pub(super) struct Props {
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
         (self.tab, self.is_presenting, self.prefs) == (other.tab, other.is_presenting, other.prefs)
-            && self.mode == other.mode
+            && (self.tools, self.has_tabs) == (other.tools, other.has_tabs)
             && self.shared_view == other.shared_view
             && self.swap_label == other.swap_label
             && self.settings == other.settings
@@ -59,21 +74,17 @@ impl PartialEq for Props {
 pub(super) fn Header(props: &Props) -> Html {
     let (prefs, StableHost(host)) = (props.prefs, &props.host);
     let (words, language) = (prefs.language.strings(), prefs.language.toggled());
-    let is_workbench = props.mode == Mode::Workbench;
     let screen_host = host.clone();
     let current_screen = Callback::from(move |()| screens::current(&screen_host));
     let editor_host = host.clone();
     let on_make_lesson =
         Callback::from(move |_| screens::open(&editor_host, Screen::Editor { from_session: true }));
     let tab_link = |label: &'static str, tab: Tab| {
-        let (host, on_learn) = (
-            host.clone(),
-            props.on_switch.clone().filter(|_| is_workbench),
-        );
-        let onclick = history::link_handler(Callback::from(move |event| {
-            if let Some(on_learn) = &on_learn {
-                on_learn.emit(event);
-            }
+        let host = host.clone();
+        let onclick = history::link_handler(Callback::from(move |_| {
+            // An earlier release may have stored the Workbench's mode.
+            Key::Mode.set(Mode::Learn.as_str());
+            host.dispatch(LayoutCommand::Unmaximize);
             screens::select_tab(&host, tab);
         }));
         let href = props
@@ -86,8 +97,7 @@ pub(super) fn Header(props: &Props) -> Html {
     html! {
         <header class="header">
             <span class="header__brand">{ logo() }{ "etcdscope" }</span>
-            if is_workbench { <h1 class="unseen">{ "etcdscope" }</h1> }
-            if props.on_switch.is_some() {
+            if props.has_tabs {
                 <nav class="tabs">
                     { tab_link(words.learn().tour, Tab::Tour) }
                     { tab_link(words.learn().playground, Tab::Playground) }
@@ -122,23 +132,16 @@ fn render_menu(props: &Props) -> Html {
         prefs.theme.opposite(),
     );
     let (strings, viewer_host, teaching_host) = (&words.menu, host.clone(), host.clone());
-    let (is_workbench, work_host) = (props.mode == Mode::Workbench, host.clone());
-    let swap_host = host.clone();
-    let other_view = if is_workbench {
-        words.learn().simple_view
-    } else {
-        strings.open_in_workbench
-    };
+    let [work_host, swap_host, details_host] = std::array::from_fn(|_| host.clone());
+    let show_details =
+        move |_| details_host.dispatch(LayoutCommand::ShowView("revisions".to_owned()));
     html! {
-        <Menu id={MENU_ID} label={strings.menu} is_compact={is_workbench}>
-            if is_workbench { { render_tool_items(host, prefs, &props.on_prefs) }<hr /> }
+        <Menu id={MENU_ID} label={strings.menu}>
             <MenuItem act="lecture" note={(!props.is_presenting).then_some(strings.for_projector)} onclick={presentation::toggle_handler(host)}>
                 { if props.is_presenting { words.teaching().stop_presenting } else { words.teaching().present } }
             </MenuItem>
-            if let Some(onclick) = props.on_switch.clone().filter(|_| !props.is_presenting) {
-                <MenuItem act="other-view" {onclick}>{ other_view }</MenuItem>
-            }
-            if props.on_switch.is_some() {
+            if props.tools == Tools::Details { <MenuItem act="details" onclick={show_details}>{ words.app.details }</MenuItem> }
+            if props.has_tabs {
                 <MenuItem act="my-work" onclick={move |_| screens::open(&work_host, Screen::MyWork)}>{ words.my_work().title }</MenuItem>
             }
             <MenuItem act="database" onclick={move |_| snapshot_viewer::open_snapshot_viewer(&viewer_host, &JsValue::UNDEFINED)}>{ strings.database }</MenuItem>
@@ -150,15 +153,15 @@ fn render_menu(props: &Props) -> Html {
             <MenuItem act="theme" is_checked={is_dark} note={if is_dark { strings.on } else { strings.off }}
                 onclick={props.on_prefs.reform(move |_| Prefs { theme, ..prefs })}>{ strings.dark_theme }</MenuItem>
             <CommonItems {prefs} on_prefs={&props.on_prefs} />
-            if is_workbench || props.swap_label.is_some() { <hr /> }
+            if props.tools == Tools::Shortcuts { { render_shortcut_items(prefs, &props.on_prefs) } }
+            if props.swap_label.is_some() { <hr /> }
             if let Some(label) = props.swap_label {
                 <MenuItem act="swap" onclick={move |_| swap_host.swap_with_set_aside_session()}>{ label }</MenuItem>
             }
-            if is_workbench { <SessionItems host={host.clone()} {words} /> }
             <hr />
             <MenuItem target={Target::NewTab(manual::url("README.md", words))}>{ strings.manual }</MenuItem>
             <MenuItem target={Target::NewTab("./faithful.html".to_owned())}>{ strings.compatibility }</MenuItem>
-            if props.on_switch.is_some() {
+            if props.has_tabs {
                 <MenuItem onclick={move |_| screens::open(&teaching_host, Screen::Plan(String::new()))}>{ words.lecture().for_teachers }</MenuItem>
             }
             <MenuItem target={Target::Dialog(REPORT)}>{ strings.report_item }</MenuItem>

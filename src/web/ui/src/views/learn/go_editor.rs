@@ -1,4 +1,4 @@
-//! The playground's Go editor. Go that is pasted anywhere in the Learn view opens in it.
+//! The playground's Go editor. Go that is pasted anywhere in the app opens in it.
 
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
@@ -17,7 +17,7 @@ use ui_host::{
 };
 use ui_terminal::program::{self, Program};
 
-pub(super) fn set_open(host: &Host, open: bool) {
+pub(crate) fn set_open(host: &Host, open: bool) {
     if open && host.drafts().borrow().get(PROGRAM_DRAFT_PREFIX).is_none() {
         program::import_program(
             host,

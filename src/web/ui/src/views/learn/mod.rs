@@ -1,10 +1,13 @@
-//! The Learn view: the header, and below it the tour or the playground. The Lessons and Puzzles tabs
+//! Every screen: the header, and below it the tour or the playground. The Lessons and Puzzles tabs
 //! are implemented in `ui_features`.
 
+mod details;
+mod details_menu;
 pub(super) mod go_editor;
 mod playground;
 mod playground_layout;
 mod preview;
+mod saved_layout;
 mod scenes;
 mod tour;
 
@@ -12,14 +15,19 @@ use std::{rc::Rc, sync::Arc};
 
 use yew::prelude::*;
 
-use super::header::Header;
+use super::header::{Header, Tools};
 use lesson::Lesson;
 use playground_layout::Playground;
+pub(super) use saved_layout::use_saved_layout;
 use session::{PaneData, play::Player};
 use tour::Tour;
 use ui_base::{
+    command::{PanelId, UiCommand},
     drawing::memo::AlwaysEqual,
-    platform::route::{Mode, Route, Screen},
+    platform::{
+        browser,
+        route::{Mode, Param, Route, Screen},
+    },
     prefs::Prefs,
 };
 use ui_cluster::cluster::ClusterPicture;
@@ -36,7 +44,10 @@ use ui_host::{
     render_live,
 };
 use ui_store::store::Store;
-use ui_terminal::terminal::{Console, Usage};
+use ui_terminal::{
+    i18n::TerminalStrings as _,
+    terminal::{Console, Usage},
+};
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {
@@ -46,7 +57,6 @@ pub(crate) struct Props {
     pub(crate) stable_pane: PanelProps,
     pub(crate) prefs: Prefs,
     pub(crate) on_prefs: Callback<Prefs>,
-    pub(crate) on_workbench: Callback<MouseEvent>,
     /// The ARIA live regions and notices to render below the header.
     pub(crate) children: Html,
 }
@@ -103,35 +113,71 @@ pub(crate) fn Learn(props: &Props) -> Html {
     let is_presenting = ui_features::presentation::is_on();
     let stable = || props.stable_pane.clone();
     let tour = tour.as_ref();
-    let layout = match tab {
-        Tab::Playground => host.ui().playground_layout_name(host.is_editor_open()),
-        _ => tab.as_str().to_owned(),
+    // A lesson's cluster can be shown in one of the playground's panels too.
+    let maximized = host
+        .ui()
+        .layout()
+        .maximized
+        .filter(|_| matches!(tab, Tab::Playground | Tab::Lessons));
+    let is_playground = tab == Tab::Playground || maximized.is_some();
+    let layout = match is_playground {
+        true => host
+            .ui()
+            .playground_layout_name(host.is_editor_open() && maximized.is_none()),
+        false => tab.as_str().to_owned(),
+    };
+    let tools = match tab {
+        _ if is_playground => Tools::Shortcuts,
+        Tab::Lessons if host.read(tab::is_lesson_session) => Tools::Details,
+        _ => Tools::None,
     };
     let outlet_pane = stable();
     html! {
-        <div class="learn" ref={root} data-testid="learn" data-layout={layout} data-tab={tab.as_str()} data-picture={tour.map(Tour::main_picture_name)}
+        <div class="learn" ref={root} data-testid="learn" data-layout={layout} data-tab={if is_playground { Tab::Playground } else { tab }.as_str()}
+            data-maximized={maximized.map(PanelId::as_str)} data-picture={tour.map(Tour::main_picture_name)}
             data-highlight={tour.map(Tour::highlighted_element_name)}>
-            <Header host={StableHost(host.clone())} mode={Mode::Learn} tab={screens::highlighted_tab(host)} {is_presenting} settings={Route::current().settings()}
+            if is_playground {
+                // A skip link, so that keyboard users reach the prompt quickly.
+                <button type="button" class="unseen" onclick={host.on_click(UiCommand::FocusPrompt)}>{ pane.words.terminal().to_prompt }</button>
+            }
+            <Header host={StableHost(host.clone())} {tools} tab={screens::highlighted_tab(host)} {is_presenting} settings={Route::current().settings()}
                 shared_view={screens::shared_view(host)} swap_label={switch_session_label(host, pane.words)}
-                prefs={props.prefs} on_prefs={&props.on_prefs} on_switch={props.on_workbench.clone()}>
+                prefs={props.prefs} on_prefs={&props.on_prefs} has_tabs={has_tabs(host)}>
                 { screens::lecture::render_navigation(pane).unwrap_or_default() }
             </Header>
             { props.children.clone() }
             { tour.and_then(Tour::render_homework_bar) }
             if tab == Tab::Lessons {
-                { render_live(&props.stable_pane, move |pane| html! { <Outlet {pane} stable_pane={outlet_pane.clone()} /> }) }
+                { render_live(&props.stable_pane, move |pane| html! { <Outlet {pane} stable_pane={outlet_pane.clone()} is_hidden={is_playground} /> }) }
+                if is_playground {
+                    <Playground ..stable() />
+                } else {
+                    // For the documented test IDs.
+                    <div hidden=true><super::time_bar::Facts host={StableHost(host.clone())} words={pane.words} /></div>
+                }
             } else if let Screen::Puzzle(name) = screens::current(host) {
                 { render_live(&props.stable_pane, move |pane| html! { <Puzzles {pane} name={name.clone()} /> }) }
             } else {
                 <PageTitle text={pane.words.page_title(&tour.map_or_else(|| pane.words.learn().playground.to_owned(), Tour::page_title))} />
                 { tour.map_or_else(|| html! { <Playground ..stable() /> }, |tour| render_tour(tour, &props.stable_pane)) }
-                // `Outlet` has its own popover, which also links to lessons.
-                if host.is_startup_complete() {
+                // `Outlet` has its own popover. The tour's leads to no lesson.
+                if host.is_startup_complete() && is_playground {
+                    { screens::render_glossary(&props.stable_pane.host, pane.words) }
+                } else if host.is_startup_complete() {
                     <GlossaryPopover words={pane.words} heads={Rc::<Vec<_>>::default()} learn={AlwaysEqual(Callback::noop())} />
                 }
             }
         </div>
     }
+}
+
+/// An iframe keeps to the topic of its page, unless it asks for the app as a whole or the reader has left that topic.
+fn has_tabs(host: &Host) -> bool {
+    let route = Route::current();
+    let has_topic = host.mode() == Mode::Workbench
+        || route.has(Param::View)
+        || (route.screen() != Screen::Start && !route.has(Param::Mode));
+    !(browser::is_in_iframe() && has_topic)
 }
 
 fn render_tour(tour: &Tour<'_>, stable_pane: &PanelProps) -> Html {

@@ -2,21 +2,22 @@
 
 use yew::prelude::*;
 
-use super::{go_editor, scenes};
-use crate::views::time_bar::{describe_undo, render_undo_buttons};
-use playground_logic::Subject;
+use super::{details_menu::render_details_menu, go_editor, scenes};
+use crate::views::{
+    header::SessionItems,
+    time_bar::{describe_undo, render_undo_buttons},
+};
 use ui_base::{
-    components::{Button, MenuItem, Size, Variant},
+    components::{Button, MenuItem, Size, Target, Variant},
     drawing::prose::render_prose,
     i18n::Strings,
-    platform::announce::Announcement,
+    platform::{announce::Announcement, browser},
 };
 use ui_features::{i18n::FeatureStrings as _, presentation};
 use ui_host::{
     PanelProps,
     host::{Host, Session, use_host_value},
 };
-use ui_store::i18n::StoreStrings as _;
 use ui_terminal::terminal::{Console, Usage};
 use units::Micros;
 
@@ -59,19 +60,16 @@ pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
             describe_present(host, words),
         )
     });
-    // A phone has no room for the heap beside the cluster. A lease's details show it.
-    let second_lease = use_host_value(host, |host| {
-        host.read(|session| {
-            let leases = session
-                .world()
-                .leader()
-                .and_then(|leader| session.world().node(leader))?
-                .state()
-                .lessor
-                .iter();
-            leases.map(|(id, _)| id).nth(1)
-        })
+    let (is_workbench, is_guided) = use_host_value(host, |host| {
+        (!host.is_learn_view(), host.read(Session::is_guided))
     });
+    let usage = if is_workbench || is_guided {
+        Usage::Workbench
+    } else {
+        Usage::Playground
+    };
+    // An iframe keeps to the cluster of its page.
+    let can_replace = !(is_guided || is_workbench && browser::is_in_iframe());
     let (scene, notice) = (
         scene.map(words.scenes().scene),
         describe_present(host, words),
@@ -85,19 +83,17 @@ pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
         let host = host.clone();
         Callback::from(move |_| go_editor::set_open(&host, !is_editing))
     };
+    let editor_host = host.clone();
+    let open_editor = move |_| go_editor::set_open(&editor_host, true);
     let tools = html! {
         <>
             <h1 class="unseen">{ scene.map_or(strings.playground, |[title, _]| title) }</h1>
-            { scenes::render_scenes_menu(pane) }
+            if can_replace { { scenes::render_scenes_menu(pane) } }
+            { render_details_menu(pane) }
             <span class="grow" />
-            if let Some(lease) = second_lease {
-                <span class="phone-only">
-                    <Button variant={Variant::Quiet} size={Size::Small} onclick={pane.follow.select.reform(move |_| Some(Subject::Lease(lease)))}>{ words.store().lease_heap }</Button>
-                </span>
-            }
-            <span class="phone-only"><Button variant={Variant::Quiet} size={Size::Small} title={strings.run_go} onclick={&toggle_editor}>{ "Go" }</Button></span>
+            <span class="phone-only"><Button variant={Variant::Quiet} size={Size::Small} title={strings.run_go} onclick={open_editor}>{ "Go" }</Button></span>
             <span class="desktop-only">{ render_undo_buttons(host, words) }</span>
-            <Button variant={Variant::Quiet} size={Size::Small} onclick={start_over}>{ strings.start_over }</Button>
+            if can_replace { <Button variant={Variant::Quiet} size={Size::Small} onclick={start_over}>{ strings.start_over }</Button> }
             <Announcement text={Some(notice.clone()).filter(|notice| !notice.is_empty()).or(scene.map(|[_, task]| task.replace('`', ""))).unwrap_or_default()} />
         </>
     };
@@ -106,9 +102,10 @@ pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
             <span>{ "go" }</span>{ " " }<small>{ strings.go_note }</small>
         </button>
     };
-    let menu_items = html! { <MenuItem is_checked={is_editing} onclick={toggle_editor}>{ strings.go_editor }</MenuItem> };
+    let menu_items = html! { <MenuItem is_checked={is_editing} target={Target::Close("shell-menu")} onclick={toggle_editor}>{ strings.go_editor }</MenuItem> };
+    let last_menu_items = html! { <SessionItems host={host.clone()} {words} /> };
     let notice = html! { if !notice.is_empty() { <p class="console__notice" data-testid="playground-note">{ notice }</p> } };
     html! {
-        <Console key={session_id} pane={pane.clone()} usage={Usage::Playground} {tools} {menu_items} {introduction} {notice} {last_choice} />
+        <Console key={session_id} pane={pane.clone()} {usage} {tools} {menu_items} {last_menu_items} {introduction} {notice} {last_choice} />
     }
 }

@@ -4,17 +4,24 @@
 
 use yew::prelude::*;
 
-use super::{go_editor, playground::PlaygroundConsole, scenes::SceneCards};
+use super::{details::Details, go_editor, playground::PlaygroundConsole, scenes::SceneCards};
 use crate::views::{
+    effects::use_playground_effects,
+    shortcuts_dialog::render_shortcuts_dialog,
     splitters::{render_splitter, use_splitters},
-    time_bar::PlaygroundTimeBar,
+    time_bar::TimeBar,
 };
-use ui_base::command::{Splitter, WindowShape};
-use ui_cluster::cluster::{ClusterPicture, LessonOptions};
+use ui_base::command::{InspectorTab, Layout, PanelId, SidePanel, Splitter};
+use ui_cluster::{
+    checks::Rules,
+    cluster::{ClusterPicture, LessonOptions},
+    log::{Log, LogPlace},
+};
 use ui_features::presentation;
 use ui_host::{
     PanelProps,
     host::{RestoreStatus, use_host_value},
+    trace_bar::trace_bar,
 };
 use ui_store::store::{Store, heap::LeaseHeap, inspector::Inspector};
 use ui_terminal::explanations::ExplanationPanel;
@@ -22,43 +29,74 @@ use ui_terminal::explanations::ExplanationPanel;
 /// Its host must be one that never changes, because each panel subscribes by itself.
 #[component]
 pub(super) fn Playground(pane: &PanelProps) -> Html {
-    let (is_editor_open, offers_scenes) = use_host_value(&pane.host, |host| {
+    let (is_editor_open, offers_scenes, layout, is_complete) = use_host_value(&pane.host, |host| {
         // The stored session may well have keys.
         let is_restoring = matches!(host.restore_status(), RestoreStatus::Restoring { .. });
+        let mut layout = host.ui().layout();
+        // On a projector, a larger cluster needs the room of the logs.
+        if presentation::is_on() && host.cluster().members.len() > 3 {
+            layout.side.get_or_insert(SidePanel::Closed);
+        }
         (
-            host.is_editor_open(),
-            !is_restoring && !presentation::is_on(),
+            layout
+                .maximized
+                .map_or(host.is_editor_open(), |panel| panel == PanelId::Editor),
+            !is_restoring && !presentation::is_on() && host.is_learn_view(),
+            layout,
+            host.is_startup_complete(),
         )
     });
-    let splitters = use_splitters(&pane.host, WindowShape::default(), pane.words);
+    use_playground_effects(&pane.host);
+    let splitters = use_splitters(&pane.host, pane.words);
     let left_edge = match is_editor_open {
         true => Splitter::Editor,
         false => Splitter::Console,
     };
     html! {
-        <main>
-            <div class="learn-console">
-                <PlaygroundConsole ..pane.clone() />
-            </div>
-            if is_editor_open { { go_editor::render(pane.clone()) } }
-            { render_splitter(&splitters, left_edge) }
-            <Store pane={pane.clone()} is_playground=true>
-                if offers_scenes { <SceneCards ..pane.clone() /> }
-            </Store>
-            { render_splitter(&splitters, Splitter::Store) }
-            <ClusterPicture pane={pane.clone()} staging={None::<LessonOptions>} is_playground=true />
-            { render_details_or_heap(pane.clone()) }
-            <PlaygroundTimeBar pane={pane.clone()} />
-            <ExplanationPanel ..pane.clone() />
-        </main>
+        <>
+            if is_complete { <Rules ..pane.clone() />{ render_shortcuts_dialog(pane.words) } }
+            <main data-messages={layout.shows_messages.to_string()}>
+                <div class="learn-console">
+                    <PlaygroundConsole ..pane.clone() />
+                    if layout.tab.is_none() { { trace_bar(pane) } }
+                </div>
+                if is_editor_open { { go_editor::render(pane.clone()) } }
+                { render_splitter(&splitters, left_edge) }
+                if let Some(tab) = layout.tab {
+                    <Details pane={pane.clone()} {tab} />
+                } else {
+                    <Store pane={pane.clone()} is_playground=true>
+                        if offers_scenes { <SceneCards ..pane.clone() /> }
+                    </Store>
+                }
+                { render_splitter(&splitters, Splitter::Store) }
+                <ClusterPicture pane={pane.clone()} staging={None::<LessonOptions>} is_playground={!layout.shows_messages} shows_protocol={layout.shows_messages} />
+                { render_side(pane.clone(), layout) }
+                <TimeBar pane={pane.clone()} />
+                <ExplanationPanel ..pane.clone() />
+            </main>
+        </>
     }
 }
 
-/// Renders what stands beside the cluster.
-fn render_details_or_heap(pane: PanelProps) -> Html {
-    let Some(subject) = pane.follow.subject.clone() else {
-        return html! { <LeaseHeap {pane} /> };
-    };
-    let on_select = pane.follow.select.clone();
-    html! { <div class="panel learn-inspector"><Inspector {pane} {subject} {on_select} has_actions=true /></div> }
+/// Renders what stands beside the cluster. Two tabs of the details have an inspector of their own.
+fn render_side(pane: PanelProps, layout: Layout) -> Html {
+    let has_inspector = matches!(
+        layout.tab,
+        Some(InspectorTab::Revisions | InspectorTab::Leases)
+    );
+    let subject = pane.host.ui().details().cloned();
+    if let Some(subject) = subject.filter(|_| !has_inspector && layout.maximized.is_none()) {
+        let on_select = pane.follow.select.clone();
+        return html! { <div class="panel learn-inspector"><Inspector {pane} {subject} {on_select} has_actions=true /></div> };
+    }
+    match layout.side.unwrap_or(SidePanel::Logs) {
+        SidePanel::Heap if layout.tab != Some(InspectorTab::Leases) => {
+            html! { <LeaseHeap {pane} leases_min=0 can_close=true /> }
+        }
+        SidePanel::Closed => Html::default(),
+        _ => {
+            html! { <Log {pane} place={if layout.shows_messages { LogPlace::Protocol } else { LogPlace::Playground }} /> }
+        }
+    }
 }

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use playground_logic::scene::PlaygroundScene;
 use ui_base::{
-    components::{Button, Card, Menu, MenuItem, Size, Target, Variant},
+    components::{Button, Card, Menu, MenuItem, Size, Target, Variant, anchor_menu},
     drawing::icon::{Glyph, icon},
     platform::route::{Mode, Param, Route, Screen, history},
 };
@@ -92,8 +92,8 @@ pub(super) fn render_scenes_menu(pane: &PanelProps) -> Html {
     let work_host = host.clone();
     let open_work = move |_| screens::open(&work_host, Screen::MyWork);
     html! {
-        <span class="scenes-menu">
-            <Button variant={Variant::Quiet} size={Size::Small} act="scenes" target={Target::Menu(MENU_ID)}>{ strings.menu }{ icon(Glyph::Down) }</Button>
+        <span class="anchored-menu">
+            <Button variant={Variant::Quiet} size={Size::Small} act="scenes" target={Target::Menu(MENU_ID)} onclick={anchor_menu}>{ strings.menu }{ icon(Glyph::Down) }</Button>
             <Menu id={MENU_ID} label={strings.menu}>
                 if host.is_startup_complete() {
                     { for PlaygroundScene::ALL.map(scene) }

@@ -283,9 +283,7 @@ impl Tour<'_> {
             <>
                 { controls.render(&self.pane.host) }
                 if let Some((kind, text)) = note { { guide::render_note(kind, "tour-note", render_prose(&text)) } }
-                if is_off_script {
-                    <p class="text-caption">{ self.pane.words.player().kept_as_branch }</p>
-                } else if self.player.is_at_end() {
+                if !is_off_script && self.player.is_at_end() {
                     <div class="tour-more">
                         <Button onclick={self.on_lessons.reform(drop)}>{ self.pane.words.course().start }</Button>
                         <Button onclick={self.player_callback(Player::restart).reform(drop)}>{ strings.start_over }</Button>

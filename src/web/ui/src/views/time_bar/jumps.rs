@@ -78,7 +78,7 @@ fn render_jump_button(
 }
 
 /// Renders the buttons that jump to the next commit, election and lease expiry.
-pub(super) fn render_jump_buttons(host: &Host, strings: &'static Strings) -> Html {
+pub(crate) fn render_jump_buttons(host: &Host, strings: &'static Strings) -> Html {
     let is_past = host.read(Session::is_in_past);
     let context = JumpContext {
         host,

@@ -1,18 +1,19 @@
-//! The time bar at the foot of the playground and the Workbench (`style/time-bar.css`).
+//! The time bar at the foot of the playground (`style/time-bar.css`).
 
+mod bar;
+mod facts;
 mod jumps;
-mod playground;
 mod skip;
 mod slider;
 mod speed;
-mod transport;
+mod steps;
 mod undo;
-mod workbench;
 
-pub(super) use playground::PlaygroundTimeBar;
+pub(super) use bar::TimeBar;
+pub(super) use facts::Facts;
+pub(super) use jumps::render_jump_buttons;
 pub use skip::{find_skip_target, skip_to};
 pub(crate) use undo::{describe_undo, render_undo_buttons};
-pub(super) use workbench::WorkbenchTimeBar;
 
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
-//! The menu's tools, and the items that only the Workbench has: keyboard shortcuts and starting a new session.
+//! The menu's tools. The console's menu has those that start a new session.
 
 use gloo::events::EventListener;
 use yew::prelude::*;
 
 use crate::views::shortcuts_dialog;
 use ui_base::{
-    command::{LayoutCommand, UiCommand},
+    command::UiCommand,
     components::{MenuItem, Target},
     i18n::Strings,
     platform::{announce, browser, route::history},
@@ -95,14 +95,13 @@ fn render_dialog_item(act: &'static str, dialog: &'static str, label: &'static s
     }
 }
 
-pub(super) fn render_tool_items(host: &Host, prefs: Prefs, on_prefs: &Callback<Prefs>) -> Html {
+pub(super) fn render_shortcut_items(prefs: Prefs, on_prefs: &Callback<Prefs>) -> Html {
     let words = prefs.language.strings();
     html! {
         <>
             <MenuItem shortcut={UiCommand::ShowShortcuts.shortcut()}
                 target={Target::Dialog(shortcuts_dialog::DIALOG_ID)}>{ words.menu.shortcuts }</MenuItem>
             { render_shortcuts_toggle(prefs, on_prefs, words) }
-            <MenuItem act="panels" onclick={host.on_click(LayoutCommand::Reset)}>{ words.app.reset_panels }</MenuItem>
         </>
     }
 }
@@ -113,7 +112,7 @@ pub(super) struct ToolProps {
     pub(super) on_prefs: Callback<Prefs>,
 }
 
-/// The tools that both views have.
+/// The tools that every screen has.
 #[component]
 pub(super) fn CommonItems(ToolProps { prefs, on_prefs }: &ToolProps) -> Html {
     let words = prefs.language.strings();
@@ -127,26 +126,27 @@ pub(super) fn CommonItems(ToolProps { prefs, on_prefs }: &ToolProps) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub(super) struct SessionProps {
-    pub(super) host: Host,
-    pub(super) words: &'static Strings,
+pub(crate) struct SessionProps {
+    pub(crate) host: Host,
+    pub(crate) words: &'static Strings,
 }
 
 #[component]
-pub(super) fn SessionItems(props: &SessionProps) -> Html {
+pub(crate) fn SessionItems(props: &SessionProps) -> Html {
     let (host, words) = (&props.host, props.words);
     let pending_confirmation = use_state_eq(|| None);
     let cancel = pending_confirmation.setter();
     // Closing the menu cancels a pending confirmation.
     use_effect_with((), move |()| {
         let menu =
-            browser::document().and_then(|document| document.get_element_by_id(super::MENU_ID));
+            browser::document().and_then(|document| document.get_element_by_id("shell-menu"));
         let listener =
             menu.map(|menu| EventListener::new(&menu, "beforetoggle", move |_| cancel.set(None)));
         move || drop(listener)
     });
     html! {
         <>
+            <hr />
             { render_dialog_item("settings", checks::SETTINGS_DIALOG_ID, words.checks().settings) }
             { for [Some(1), Some(3), Some(5), Some(7), None]
                 .map(|members| render_new_session_item(host, &pending_confirmation, words, members)) }

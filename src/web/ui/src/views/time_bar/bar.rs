@@ -4,17 +4,16 @@
 use yew::prelude::*;
 
 use super::{
+    facts::Facts,
     on_click, render_time_label, render_undo_buttons,
     skip::{find_skip_target, render_skip_button},
     slider::{Slider, describe_moment},
     speed::render_speed_menu,
+    steps::render_step_buttons,
 };
 use crate::{
     i18n::LayoutStrings as _,
-    views::{
-        marks::{Kind, Mark, find_command_marks},
-        status::render_unseen_facts,
-    },
+    views::marks::{Kind, Mark, find_command_marks},
 };
 use lesson::Picture;
 use playground_logic::upcoming::Upcoming;
@@ -23,12 +22,12 @@ use ui_base::{
     command::{PhonePicture, UiCommand},
     components::{Button, Field, Segmented, Size, Variant},
     drawing::icon::Glyph,
-    platform::route::Mode,
+    platform::{focus, route::Mode},
 };
 use ui_features::i18n::FeatureStrings as _;
 use ui_host::{
     PanelProps,
-    host::{Host, PlaybackClock, Seek, Session, Speed, use_host_value},
+    host::{Host, PlaybackClock, Seek, Session, Speed, StableHost, use_host_value},
 };
 use units::Micros;
 
@@ -63,7 +62,7 @@ impl Shown {
 }
 
 #[component]
-pub(crate) fn PlaygroundTimeBar(props: &Props) -> Html {
+pub(crate) fn TimeBar(props: &Props) -> Html {
     let shown = use_host_value(&props.pane.host, Shown::new);
     let pane = &PanelProps {
         host: props.pane.host.handle_for(PaneData::Whole),
@@ -71,8 +70,11 @@ pub(crate) fn PlaygroundTimeBar(props: &Props) -> Html {
     };
     let (host, words) = (&pane.host, pane.words);
     let clock_host = host.clone();
-    use_effect_with((), move |()| {
-        clock_host.set_pauses_for_typing(true);
+    let is_plain = use_host_value(host, |host| {
+        host.is_learn_view() && !host.read(Session::is_guided)
+    });
+    use_effect_with(is_plain, move |is_plain| {
+        clock_host.set_pauses_for_typing(*is_plain);
         move || {
             clock_host.set_pauses_for_typing(false);
             // The other tabs have no speed menu.
@@ -90,52 +92,49 @@ pub(crate) fn PlaygroundTimeBar(props: &Props) -> Html {
         ),
         |_| find_command_marks(host, words),
     );
-    let picture_switch = use_picture_switch(pane, &marks);
+    let picture_switch = use_picture_switch(pane, &marks, is_plain);
     let (cluster, health, is_past) = (host.cluster(), shown.health, shown.past.is_some());
     let summary = (words.status().cluster)(&health, &|index| cluster.member_name(index).to_owned());
     html! {
-        <div class="time-bar time-bar--playground" role="region" aria-label={words.bar.time} data-testid="status"
+        <div class="time-bar" role="region" aria-label={words.bar.time} data-testid="status"
             data-past={is_past.to_string()}>
             <span class="phone-only">{ picture_switch }</span>
-            <span class="time-bar__play">{ render_play_button(pane) }</span>
-            if is_past { { render_moment(pane, &marks) } } else { { render_time_label(host, words, false) } }
+            <span class="time-bar__play">{ render_play_button(pane, is_plain) }</span>
+            { render_step_buttons(host, !is_plain || !shown.clock.playing, words) }
+            if is_past { { render_moment(pane, &marks) } } else { { render_time_label(host, words, !is_plain) } }
             <Slider pane={pane.clone()} marks={marks.clone()} />
             { render_timeline_switch(pane) }
             <div class="time-bar__state">
                 if is_past { { render_ways_back(pane) } } else { { render_skip_button(host, shown.skip_target, words) } }
                 { render_speed_menu(host, words) }
             </div>
-            <span class="phone-only">{ render_undo_buttons(host, words) }</span>
-            <div class="unseen">
-                <p>{ summary }</p>
-                { render_unseen_facts(&cluster, &health, words) }
-            </div>
+            if !host.read(Session::is_guided) { <span class="phone-only">{ render_undo_buttons(host, words) }</span> }
+            // No picture shows an alarm, which stops all writes.
+            <p class={if health.alarm.is_some() { "time-bar__alarm" } else { "unseen" }} data-testid="health-summary">{ summary }</p>
+            <div class="unseen"><Facts host={StableHost(host.clone())} {words} /></div>
         </div>
     }
 }
 
-/// Renders the control that chooses the picture which a phone shows until the next input. Otherwise, the
+/// Renders the control that chooses the picture which a phone shows. Until the user has chosen, the
 /// picture follows the latest write or fault.
 #[hook]
-fn use_picture_switch(pane: &PanelProps, marks: &[Mark]) -> Html {
+fn use_picture_switch(pane: &PanelProps, marks: &[Mark], is_plain: bool) -> Html {
     let (host, strings) = (&pane.host, pane.words.pictures());
     // A write's mark is a little after its commit, and the bar does not render again just for that.
     let has_passed = |mark: &Mark| mark.time <= host.now() || !host.read(Session::is_in_past);
     let latest = marks
         .iter()
         .rfind(|mark| has_passed(mark) && mark.kind != Kind::Election);
-    let suggested = match latest.is_some_and(|mark| mark.kind == Kind::Fault) {
+    let suggested = match !is_plain || latest.is_some_and(|mark| mark.kind == Kind::Fault) {
         true => PhonePicture::Cluster,
         false => PhonePicture::Store,
     };
-    let [suggesting, withdrawing, choosing] = std::array::from_fn(|_| host.clone());
+    let [suggesting, choosing] = std::array::from_fn(|_| host.clone());
     use_effect_with(suggested, move |picture| {
         suggesting.dispatch(UiCommand::SuggestPicture(*picture));
     });
-    use_effect_with(host.input_count(), move |_| {
-        withdrawing.dispatch(UiCommand::ChoosePicture(None));
-    });
-    let shown = use_host_value(host, |host| host.ui().playground().picture());
+    let shown = use_host_value(host, |host| host.ui().layout().picture());
     let onselect = Callback::from(move |index: usize| {
         choosing.dispatch(UiCommand::ChoosePicture(
             PhonePicture::ALL.get(index).copied(),
@@ -146,21 +145,27 @@ fn use_picture_switch(pane: &PanelProps, marks: &[Mark]) -> Html {
     html! { <Segmented label={strings.tabs} selected={shown as usize} {onselect} options={Vec::from(options)} /> }
 }
 
-fn render_play_button(pane: &PanelProps) -> Html {
-    let (host, strings) = (&pane.host, pane.words.learn());
-    let (label, icon, onclick) = match host.clock().playing {
+/// Scripts find it by either of its released names.
+fn render_play_button(pane: &PanelProps, is_plain: bool) -> Html {
+    let (host, learn, bar) = (&pane.host, pane.words.learn(), &pane.words.bar);
+    let (pause, play) = if is_plain {
+        (learn.pause, learn.play)
+    } else {
+        (bar.pause, bar.play)
+    };
+    let (label, icon, onclick) = match host.clock().is_running() {
         true => (
-            strings.pause,
+            pause,
             Glyph::Pause,
             on_click(host, |host| host.set_clock(PlaybackClock::pause)),
         ),
         false => (
-            strings.play,
+            play,
             Glyph::Play,
             on_click(host, |host| host.set_clock(PlaybackClock::play)),
         ),
     };
-    html! { <Button variant={Variant::Quiet} {icon} title={label} {onclick}><span>{ label }</span></Button> }
+    html! { <Button variant={Variant::Quiet} {icon} {label} title={label} shortcut={UiCommand::TogglePlayback.shortcut()} {onclick}><span>{ label }</span></Button> }
 }
 
 fn render_moment(pane: &PanelProps, marks: &[Mark]) -> Html {
@@ -173,11 +178,17 @@ fn render_ways_back(pane: &PanelProps) -> Html {
     let fork = on_click(host, |host| {
         host.fork();
         host.set_clock(PlaybackClock::play);
+        focus::focus_prompt();
+    });
+    // Both buttons vanish.
+    let back = on_click(host, |host| {
+        host.seek(Seek::Now);
+        focus::focus_prompt();
     });
     html! {
         <span class="time-bar__past">
             <Button size={Size::Small} title={strings.later_is_kept} onclick={fork}>{ strings.continue_from_here }</Button>
-            <Button size={Size::Small} variant={Variant::Primary} onclick={on_click(host, |host| host.seek(Seek::Now))}>
+            <Button size={Size::Small} variant={Variant::Primary} onclick={back}>
                 { strings.back_to_now }
             </Button>
         </span>

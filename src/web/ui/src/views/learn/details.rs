@@ -1,29 +1,29 @@
-//! The inspector panel, which shows one of several tabs at a time.
+//! The *Details* panel, which shows one of several tabs in the store's place.
 
 #![warn(clippy::wildcard_enum_match_arm)]
 
 use yew::prelude::*;
 
+use crate::views::time_bar::render_jump_buttons;
 use session::PaneData;
 use ui_base::{
-    command::{InspectorTab, Layout, LayoutCommand, PanelId},
+    command::{InspectorTab, LayoutCommand, PanelId},
+    components::IconButton,
+    drawing::icon::Glyph,
     i18n::Strings,
-    platform::{
-        browser,
-        keys::key_name,
-        route::{Param, Route},
-    },
+    platform::{browser, keys::key_name},
 };
 use ui_cluster::{
     checks::{Search, render_checks_panel, use_search},
     decisions::Decisions,
     i18n::ClusterStrings as _,
     redis::RedisPanel,
+    timeline::Timeline,
 };
 use ui_host::{
     PanelProps,
-    host::{Host, Session},
-    render_maximize_button,
+    host::{Session, use_host_value},
+    render_live, render_maximize_button,
     trace_bar::trace_bar,
     use_panel_updates,
 };
@@ -31,23 +31,9 @@ use ui_store::{
     i18n::StoreStrings as _, leases::Leases, revisions::Revisions, storage::Storage,
     watchers::Watchers,
 };
-use ui_terminal::{i18n::TerminalStrings as _, program::Program, requests::Requests};
+use ui_terminal::{i18n::TerminalStrings as _, requests::Requests};
 
-/// The key under which the selected tab is saved with the session.
-const PANEL_STATE_KEY: &str = "inspector";
-
-/// Returns the tab that the URL selects, as in `?view=leases`, if any.
-fn tab_in_url() -> Option<InspectorTab> {
-    InspectorTab::from_view(&Route::current().get(Param::View)?)
-}
-
-/// Returns the selected tab that was saved with the session, if any.
-fn saved_tab(host: &Host) -> Option<InspectorTab> {
-    let id = host.panel_state(PANEL_STATE_KEY);
-    InspectorTab::ALL.into_iter().find(|tab| tab.id() == id)
-}
-
-fn tab_title(tab: InspectorTab, strings: &Strings) -> &'static str {
+pub(super) fn tab_title(tab: InspectorTab, strings: &Strings) -> &'static str {
     match tab {
         InspectorTab::Revisions => strings.app.revisions,
         InspectorTab::Leases => strings.app.leases,
@@ -56,7 +42,7 @@ fn tab_title(tab: InspectorTab, strings: &Strings) -> &'static str {
         InspectorTab::Decisions => strings.decisions().decisions,
         InspectorTab::Checks => strings.checks().title,
         InspectorTab::Request => strings.requests().request,
-        InspectorTab::Program => strings.program().title,
+        InspectorTab::Timeline => strings.app.timeline,
         InspectorTab::Redis => strings.redis().title,
     }
 }
@@ -71,42 +57,24 @@ fn neighbor(current: InspectorTab, backward: bool, all: &[InspectorTab]) -> Insp
     all[(index + if backward { all.len() - 1 } else { 1 }) % all.len()]
 }
 
-/// Returns the selected tab, and keeps it with the session. A tab in the URL wins over a saved one.
-#[hook]
-fn use_selected_tab(host: &Host, first: InspectorTab) -> Option<InspectorTab> {
-    let tab = use_context::<Layout>().and_then(|layout| layout.tab);
-    let (chooser, reader, writer) = (host.clone(), host.clone(), host.clone());
-    // The Redis tab is the default whenever it exists.
-    use_effect_with(first, move |first| {
-        if *first == InspectorTab::Redis {
-            chooser.dispatch(LayoutCommand::PreselectTab(tab_in_url()));
-        }
-    });
-    use_effect_with(host.session_id(), move |_| {
-        if let (None, Some(saved)) = (tab_in_url(), saved_tab(&reader)) {
-            reader.dispatch(LayoutCommand::PreselectTab(Some(saved)));
-        }
-    });
-    use_effect_with(tab, move |tab| {
-        if let Some(tab) = tab {
-            writer.set_panel_state(PANEL_STATE_KEY, tab.id().to_owned());
-        }
-    });
-    tab
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub pane: PanelProps,
+    pub tab: InspectorTab,
 }
 
-/// Renders the inspector panel: its tab list and the selected tab's content.
 #[component]
-pub fn Inspector(pane: &PanelProps) -> Html {
-    let pane = &use_panel_updates(pane, PaneData::Store);
+pub(super) fn Details(props: &Props) -> Html {
+    let pane = &use_panel_updates(&props.pane, PaneData::Store);
     let all = InspectorTab::available(pane.host.read(Session::has_redis));
-    let first = all[0];
-    let selected_tab = use_selected_tab(&pane.host, first);
+    let is_maximized = use_host_value(&pane.host, |host| host.ui().layout().maximized.is_some());
+    // Closing the details returns to the lesson.
+    let is_lesson = pane.host.read(ui_features::tab::is_lesson_session);
     // The search state lives here so that the search keeps running while another tab is selected.
     let search = use_search();
-    let selected_tab = selected_tab
+    let selected_tab = Some(props.tab)
         .filter(|tab| all.contains(tab))
-        .unwrap_or(first);
+        .unwrap_or(all[0]);
     // Scroll the selected tab into view, because a narrow window shows only some of the tabs.
     use_effect_with(selected_tab.id(), |id| browser::scroll_tab_into_view(id));
     let on_keydown = {
@@ -134,16 +102,18 @@ pub fn Inspector(pane: &PanelProps) -> Html {
         })
     };
     html! {
-        <section class="panel inspector" aria-label={pane.words.app.inspector}
+        <section class="panel inspector" data-density="compact" aria-label={pane.words.app.details}
             data-testid="inspector">
             <div class="panel__head">
-                <h2 class="unseen">{ pane.words.app.inspector }</h2>
-                <div class="tabs tabs--panel" role="tablist" aria-label={pane.words.app.inspector_tabs}
+                <h2 class="unseen">{ pane.words.app.details }</h2>
+                <div class="tabs tabs--panel" role="tablist" aria-label={pane.words.app.details_tabs}
                     onkeydown={on_keydown}>
                     { for all.iter().map(|tab| render_tab_button(pane, *tab, selected_tab)) }
                 </div>
                 <span class="grow" />
-                { render_maximize_button(pane, PanelId::Inspector, pane.words.app.inspector) }
+                if !(is_maximized && is_lesson) { <span class="desktop-only">{ render_maximize_button(pane, PanelId::Details, pane.words.app.details) }</span> }
+                <IconButton icon={Glyph::Cross} act="close-details" label={(pane.words.app.hide)(pane.words.app.details)}
+                    onclick={pane.host.on_click(LayoutCommand::CloseDetails)} />
             </div>
             <div class="instrument" role="tabpanel" id="instrument"
                 aria-labelledby={selected_tab.id()}>
@@ -178,7 +148,7 @@ fn badge_count(pane: &PanelProps, tab: InspectorTab) -> Option<usize> {
         | InspectorTab::Decisions
         | InspectorTab::Checks
         | InspectorTab::Request
-        | InspectorTab::Program
+        | InspectorTab::Timeline
         | InspectorTab::Redis => None,
         InspectorTab::Watchers => {
             let watchers = pane.host.read(Session::watcher_count);
@@ -201,6 +171,8 @@ fn render_tab_content(pane: &PanelProps, tab: InspectorTab, search: &Search) -> 
         InspectorTab::Decisions => html! { <Decisions ..pane.clone() /> },
         InspectorTab::Request => html! { <Requests ..pane.clone() /> },
         InspectorTab::Redis => html! { <RedisPanel ..pane.clone() /> },
-        InspectorTab::Program => html! { <Program key={pane.host.session_id()} ..pane.clone() /> },
+        InspectorTab::Timeline => render_live(pane, |pane| {
+            html! { <>{ render_jump_buttons(&pane.host, pane.words) }<Timeline {pane} /></> }
+        }),
     }
 }

@@ -1,0 +1,96 @@
+//! Connects the layout in `UiState` with the URL and with what is stored.
+
+use gloo::events::EventListener;
+use yew::prelude::*;
+
+use ui_base::{
+    command::{EdgePositions, InspectorTab, LayoutCommand, SidePanel, UiCommand},
+    platform::{
+        browser,
+        route::{Mode, Param, Route, Screen},
+        storage::Key,
+    },
+};
+use ui_features::screens;
+use ui_host::host::{Host, Session};
+
+/// The keys under which the open tab and the *Messages* switch are saved with the session.
+const TAB_STATE_KEY: &str = "inspector";
+const MESSAGES_STATE_KEY: &str = "messages";
+
+fn show_view_in_url(host: &Host) {
+    match Route::current().get(Param::View).as_deref() {
+        None => {}
+        Some("story") if screens::current(host) == Screen::Start => {
+            host.dispatch(LayoutCommand::Unmaximize);
+            screens::open(host, Screen::Catalog);
+        }
+        Some(view) => host.dispatch(LayoutCommand::ShowView(view.to_owned())),
+    }
+}
+
+/// A URL's view wins over what was saved. A cluster with Redis starts on the comparison.
+fn restore_for_session(host: &Host) {
+    let is_workbench = host.playground_mode() == Mode::Workbench;
+    let saved = host.panel_state(TAB_STATE_KEY);
+    let tab = InspectorTab::ALL.into_iter().find(|tab| tab.id() == saved);
+    let redis = (is_workbench && saved.is_empty() && host.read(Session::has_redis))
+        .then_some(InspectorTab::Redis);
+    let messages = host
+        .panel_state(MESSAGES_STATE_KEY)
+        .parse()
+        .unwrap_or(is_workbench);
+    host.dispatch(LayoutCommand::ShowMessages(messages));
+    if Route::current().has(Param::View) {
+        return show_view_in_url(host);
+    }
+    if let Some(tab) = tab.or(redis) {
+        host.dispatch(LayoutCommand::SelectTab(tab));
+    }
+    // Earlier releases had the Go editor in a tab.
+    if saved == "tab-program" {
+        host.dispatch(UiCommand::ShowEditor(true));
+    }
+}
+
+#[hook]
+pub(crate) fn use_saved_layout(host: &Host) {
+    use_memo((), |()| {
+        host.dispatch(UiCommand::SetEdges(EdgePositions::from_storage_string(
+            &Key::PanelSizes.text(),
+        )));
+        if Key::ClosedLogs.get().is_some_and(|value| !value.is_empty()) {
+            host.dispatch(LayoutCommand::ShowSide(SidePanel::Closed));
+        }
+    });
+    let restored = use_memo((host.session_id(), host.playground_mode()), |_| {
+        restore_for_session(host);
+        std::cell::Cell::new(host.ui().layout())
+    });
+    let layout = host.ui().layout();
+    let earlier = restored.replace(layout);
+    if layout.tab != earlier.tab {
+        host.set_panel_state(
+            TAB_STATE_KEY,
+            layout.tab.map_or("closed", InspectorTab::id).to_owned(),
+        );
+    }
+    if layout.shows_messages != earlier.shows_messages {
+        host.set_panel_state(MESSAGES_STATE_KEY, layout.shows_messages.to_string());
+    }
+    if layout.side != earlier.side {
+        Key::ClosedLogs.set(if layout.side == Some(SidePanel::Closed) {
+            "1"
+        } else {
+            ""
+        });
+    }
+    let host = host.clone();
+    use_effect_with((), move |()| {
+        // An embedding page can change the URL.
+        let listener = browser::window().map(|window| {
+            EventListener::new(&window, "popstate", move |_| show_view_in_url(&host))
+        });
+        move || drop(listener)
+    });
+}

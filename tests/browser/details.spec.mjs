@@ -1,0 +1,113 @@
+// What the playground shows of Raft, and what its Details menu opens.
+
+import { violations } from "./axe.mjs";
+import { Learner } from "./learn.mjs";
+import { expect, test } from "./playwright/fixtures.mjs";
+
+const LAPTOP = { viewport: { width: 1366, height: 650 } };
+const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
+
+const open = (browser, appUrl, query = "", options = LAPTOP) =>
+  Learner.open(browser, appUrl, { query: `&mode=playground${query}`, reducedMotion: "reduce", ...options });
+
+test("details: a member shows its term and its own value, apart from an uncommitted write", async ({
+  browser,
+  appUrl,
+}) => {
+  const user = await open(browser, appUrl);
+  const { page } = user;
+  await user.button("Pause time").click();
+  for (const line of ["etcdctl put x 1", "sim isolate infra1"]) await user.exec(line);
+  await user.exec("etcdctl put x lost --endpoints=127.0.0.1:2379 &");
+  await user.advance(4_000);
+  await user.exec("etcdctl put x 2 --endpoints=127.0.0.1:22379");
+  await user.advance(200);
+  await expect(page.locator("[data-read=infra1] text")).toHaveText("x = 1");
+  await expect(page.locator("[data-read=infra3] text")).toHaveText("x = 2");
+  await expect(page.locator(".learn-below .uncommitted + text")).toHaveText("x = lost");
+  await expect(user.byTestId("node-infra1")).toContainText("term 2");
+  await expect(user.byTestId("node-infra3")).toContainText("term 3");
+  await expect(page.locator(".log")).toContainText("put x 2");
+  await expect(page.locator(".log")).not.toContainText("internal");
+  await user.leave();
+});
+
+test("details: a crashed lock holder keeps its key, and a stopped one releases it", async ({ browser, appUrl }) => {
+  const user = await open(browser, appUrl, "&scene=lock");
+  const keys = async () =>
+    (await user.exec("etcdctl get /report/ --prefix --keys-only")).stdout.match(/report/g)?.length;
+  const clients = user.page.locator("[data-job]");
+  for (const [action, clientsLeft, keysLeft] of [
+    ["Crash (kill -9)", 2, 3],
+    ["Stop (Ctrl-C)", 1, 2],
+  ]) {
+    await clients.first().locator("rect").click();
+    await user.page.getByRole("menuitem", { name: action }).click();
+    await user.advance(500);
+    await expect(clients).toHaveCount(clientsLeft);
+    expect(await keys()).toBe(keysLeft);
+  }
+  await user.leave();
+});
+
+test("details: renewals add no lines, and a selection moves no client", async ({ browser, appUrl }) => {
+  const user = await open(browser, appUrl, "&scene=discovery");
+  const client = user.page.getByTestId("stage").getByRole("button", { name: /^Renewing .*web\/1$/ });
+  const place = await client.boundingBox();
+  await user.byTestId("node-infra2").click();
+  await expect(user.byTestId("selection")).toContainText("infra2");
+  expect(await client.boundingBox()).toEqual(place);
+  await user.advance(15_000);
+  await user.exec("etcdctl put last 1");
+  await expect(user.page.getByRole("log")).toContainText("put last");
+  await expect(user.page.getByRole("log").getByText("keepalived")).toHaveCount(2);
+  await user.chooseDetails("heap");
+  await expect(user.byTestId("lease-heap")).toContainText("Lease A");
+  await user.button("Close Lease heap").click();
+  await expect(user.page.locator(".lease-heap, .log")).toHaveCount(0);
+  await user.leave();
+});
+
+for (const [name, query, options] of [
+  ["a laptop", "", LAPTOP],
+  ["a projector", "&present=1", LAPTOP],
+  ["a phone", "", PHONE],
+]) {
+  test(`details: each tab has room on ${name}`, async ({ browser, appUrl }) => {
+    const user = await open(browser, appUrl, `&scene=discovery${query}`, options);
+    for (const tab of ["revisions", "leases", "watchers", "storage", "decisions", "request", "checks", "time"]) {
+      await user.showTab(tab);
+      await expect(user.byTestId("inspector")).toBeInViewport({ ratio: 0.99 });
+      expect((await user.byTestId("inspector").boundingBox()).height, tab).toBeGreaterThan(tab === "time" ? 220 : 300);
+    }
+    expect(await violations(user.page)).toEqual([]);
+    await user.button("Close Details").click();
+    await expect(user.byTestId("inspector")).toHaveCount(0);
+    await user.leave();
+  });
+}
+
+test("details: the playground steps, shows messages and opens a second shell", async ({ browser, appUrl }) => {
+  const user = await open(browser, appUrl);
+  await user.button("Pause time").click();
+  await user.button("Messages").click();
+  await user.until(async () => {
+    await user.button("Step").click();
+    return (await user.page.locator("[data-testid^=msg-]").count()) > 0;
+  }, "no message is drawn");
+  expect(await user.newShell()).toBe("shell 2");
+  await user.chooseShell("shell 1");
+  await user.page.reload();
+  await expect(user.button("Messages")).toHaveAttribute("aria-pressed", "true");
+  await user.leave();
+});
+
+test("details: a lesson's cluster has them too, and closing them returns to the step", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&lesson=partition&goto=2", ...LAPTOP });
+  await user.button("Menu").click();
+  await user.page.getByRole("menuitem", { name: "Details" }).click();
+  await expect(user.byTestId("rev-2-0")).toBeVisible();
+  await user.button("Close Details").click();
+  await user.atStep(2);
+  await user.leave();
+});
