@@ -7,7 +7,8 @@ import { options } from "./options.mjs";
 
 const rows = readFileSync(new URL("../../src/commands/runbook/src/procedures.txt", import.meta.url), "utf8")
   .trim()
-  .split("\n")
+  .split(/\n(?!\|)/)
+  .map((entry) => entry.replace(/\n\| ?/g, "\n"))
   .map((line) => ({ name: line.slice(0, line.indexOf(" ")), text: line.slice(line.indexOf(" ") + 1) }));
 const defaults = Object.fromEntries(rows.filter(({ name }) => !name.includes("/")).map((row) => [row.name, row.text]));
 

@@ -18,8 +18,8 @@ const PROCEDURES = new URL("../../../src/commands/runbook/src/procedures.txt", i
  * @param {Record<string, string>} values
  */
 function procedure(step, values) {
-  const lines = readFileSync(PROCEDURES, "utf8").split("\n");
-  const line = lines.find((candidate) => candidate.startsWith(`${step} `));
+  const lines = readFileSync(PROCEDURES, "utf8").split(/\n(?!\|)/);
+  const line = lines.find((candidate) => candidate.startsWith(`${step} `))?.replace(/\n\| ?/g, "\n");
   assert.ok(line, `no procedure ${step}`);
   return line.slice(step.length + 1).replace(/[A-Z_]+/g, (word) => values[word] ?? word);
 }

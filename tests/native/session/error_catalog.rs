@@ -107,6 +107,19 @@ fn log_line_matches_exactly_one_catalog_entry() {
     };
     for (line, name) in [
         (
+            r#"E0316 23:05:24.718660       1 controllermanager.go:368] "leaderelection lost""#,
+            "leader-election-lost",
+        ),
+        ("Error: unknown flag: --name", "restore-moved"),
+        (
+            r#"{"level":"warn","caller":"rafthttp/probing_status.go:82","msg":"prober found high clock drift","clock-drift":"1.12s"}"#,
+            "clock-drift",
+        ),
+        (
+            r#"{"level":"fatal","msg":"discovery failed","error":"membership: too many learner members in cluster"}"#,
+            "too-many-learners",
+        ),
+        (
             "2021-06-01 03:12:44.123456 W | etcdserver: failed to send out heartbeat on time \
              (exceeded the 100ms timeout for 312.4ms, to 8211f1d0f64f3269)",
             "late-heartbeat",

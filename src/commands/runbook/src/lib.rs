@@ -2,13 +2,17 @@
 //! catalog, hints, lessons and challenges all take them from here, and
 //! `scripts/procedures/check.mjs` runs them against real etcd, in bash and zsh.
 //!
-//! A line of `procedures.txt` is `procedure/step COMMAND`, or `PLACEHOLDER DEFAULT`. Placeholders
-//! are words in capitals. One that has neither a value nor a default stays for the reader to fill
+//! A line of `procedures.txt` is `procedure/step COMMAND`, or `PLACEHOLDER DEFAULT`. A line that
+//! starts with `|` continues the previous one. Placeholders are words in capitals. One that has neither a value nor a default stays for the reader to fill
 //! in. A default may contain other placeholders. Lesson files refer to steps and placeholders by
 //! name and run them in the simulator's shell, so keep the names, and use only what that shell has.
 //!
-//! The file has no comments because it is compiled into the app, so the reasons are here:
+//! A script's comments are for the operator. The other reasons are here, because the file is compiled
+//! into the app:
 //!
+//! * **`bash -eu <<'EOF'`**: an interactive zsh runs a pasted comment as a command, and `exit` would
+//!   close the operator's shell. The script also stops at the first error, and changes no variable
+//!   outside it.
 //! * **`reclaim-space/compact`**: without `--physical`, etcd responds before it has deleted
 //!   anything, and the defragmentation that follows frees almost nothing. etcdctl's default timeout
 //!   of 5 s is too short for 200 MB.
@@ -27,9 +31,7 @@
 //!   variable in this subcommand.
 //! * **`restore/move-data`** first checks for `--bump-revision`, so that an old etcdutl fails while
 //!   the data is still in place.
-//! * **`$(echo "$voters")` in the defragmentation loop**: zsh splits a command's output into words,
-//!   but not a variable.
-//! * **`compaction 0` in that loop** discards nothing. `--physical` waits only for the member that
+//! * **`compaction 0` in the defragmentation loop** discards nothing. `--physical` waits only for the member that
 //!   received the request, and the others may be far behind. A second physical compaction waits for
 //!   the member's running one before it fails with "compacted" (`compactBarrier` in `kvstore.go`).
 //! * **`restore/restore`**: without the three cluster flags, each member becomes a separate cluster
@@ -61,7 +63,7 @@ pub fn commands(name: &str, values: &[(&str, &str)]) -> Vec<String> {
     for (step, command) in procedure_entries() {
         let procedure = step.split_once('/').map(|(procedure, _)| procedure);
         if procedure.is_some_and(|procedure| name == procedure || name == step) {
-            commands.push(fill_placeholders(command, values));
+            commands.push(fill_placeholders(&command, values));
         }
     }
     commands
@@ -97,8 +99,20 @@ pub fn expand_procedure_reference(reference: &str) -> Option<Vec<String>> {
     (!unfilled.is_empty() && values.iter().all(is_used)).then(|| commands(name, &values))
 }
 
-fn procedure_entries() -> impl Iterator<Item = (&'static str, &'static str)> {
-    PROCEDURES.lines().filter_map(|line| line.split_once(' '))
+fn procedure_entries() -> Vec<(&'static str, String)> {
+    let mut entries: Vec<(&str, String)> = Vec::new();
+    for line in PROCEDURES.lines() {
+        match (line.strip_prefix('|'), entries.last_mut()) {
+            (Some(rest), Some((_, text))) => {
+                text.extend(["\n", rest.strip_prefix(' ').unwrap_or(rest)]);
+            }
+            _ => entries.extend(
+                line.split_once(' ')
+                    .map(|(name, text)| (name, text.to_owned())),
+            ),
+        }
+    }
+    entries
 }
 
 const fn is_placeholder_char(ch: char) -> bool {
@@ -112,13 +126,13 @@ fn split_assignment(text: &str) -> Option<(&str, &str)> {
 }
 
 fn fill_placeholders(command: &str, values: &[(&str, &str)]) -> String {
-    let mut filled = String::new();
+    let (mut filled, entries) = (String::new(), procedure_entries());
     for part in command.split_inclusive(|ch| !is_placeholder_char(ch)) {
         let word = part.trim_end_matches(|ch| !is_placeholder_char(ch));
         let given = values.iter().find(|(name, _)| *name == word).copied();
         if let Some((_, value)) = given {
             filled += value;
-        } else if let Some((_, default)) = procedure_entries().find(|(name, _)| *name == word) {
+        } else if let Some((_, default)) = entries.iter().find(|(name, _)| *name == word) {
             filled += &fill_placeholders(default, values);
         } else {
             filled += word;
@@ -187,18 +201,22 @@ mod tests {
         }
     }
 
-    /// zsh does not split a variable into words, so such a loop would run once.
     #[test]
-    fn no_loop_iterates_over_a_variable() {
-        for (step, command) in procedure_entries() {
-            for (_, header) in command
-                .split("; do ")
-                .filter_map(|part| part.rsplit_once(" in "))
-            {
+    fn long_step_is_a_commented_bash_script() {
+        for (step, _) in procedure_entries()
+            .iter()
+            .filter(|(name, _)| name.contains('/'))
+        {
+            let text = command(step, &[]);
+            if text.contains('\n') {
                 assert!(
-                    !header.starts_with('$') || header.starts_with("$("),
-                    "{step}: {header}"
+                    text.starts_with("bash -eu <<'EOF'\n") && text.ends_with("\nEOF"),
+                    "{text}"
                 );
+                assert!(text.contains("\n# "), "{text}");
+                assert!(text.lines().all(|line| line.len() <= 110), "{text}");
+            } else {
+                assert!(text.len() < 300, "{step} is too long for one line");
             }
         }
     }

@@ -45,11 +45,10 @@ sentences! {
     /// Explains the command that runs `etcdctl defrag` on each member in turn.
     DefragmentAll
         "defragments one member at a time, with the leader last. All members must be up, because \
-         a member can't serve requests while it is being defragmented. `compaction 0` only waits \
-         for any earlier compaction. The long timeout lets each member finish before the next \
-         one starts",
+         a member can't serve requests while it is being defragmented. The long timeout lets \
+         each member finish before the next one starts",
         "逐个成员做碎片整理，Leader 放在最后。整理期间该成员无法处理请求，因此所有成员都必须在线。\
-         `compaction 0` 用来等待该成员完成压缩，较长的超时保证前一个完成后才开始下一个";
+         较长的超时保证前一个完成后才开始下一个";
     /// Explains the `etcdctl alarm disarm` command.
     Disarm
         "clears the NOSPACE alarm so that clients can write again",

@@ -145,14 +145,17 @@ fn describe_busiest_key(report: &Report) -> Vec<ReportString> {
     let writes = row.total_writes.unwrap_or(row.revisions);
     // Advise stopping the writer only if its key fills the file. A client that just renews a small
     // Lease is harmless.
-    let is_cause = has_nospace_alarm(report)
-        && row.bytes >= report.file_bytes / 100 * SIGNIFICANT_SHARE_PERCENT;
+    let is_large = row.bytes >= report.file_bytes / 100 * SIGNIFICANT_SHARE_PERCENT;
+    let is_cause = has_nospace_alarm(report) && is_large;
     let mut messages = vec![match report.busiest_writer.clone() {
         Some(writer) => ReportString::WrittenBy(name, format_count(writes), writer, is_cause),
         None => ReportString::Written(name, format_count(writes)),
     }];
     if row.revisions < writes {
         messages.push(ReportString::StillKept(format_count(row.revisions)));
+    }
+    if is_large && !is_cause {
+        messages.push(ReportString::GrowsBack);
     }
     messages
 }
@@ -394,7 +397,8 @@ pub fn defragmentation_note(report: &Report, speech: Speech<'_>) -> Option<Strin
 }
 
 /// Formats a numbered explanation of each advised command, followed by the commands. They have no
-/// comments between them, because a default zsh would run a pasted comment as a command.
+/// comments between them, because a default zsh would run a pasted comment as a command. They are not
+/// indented, because a here-document must end at the start of a line.
 fn format_advice(report: &Report, speech: Speech<'_>) -> String {
     let notes = [
         defragmentation_note(report, speech),
@@ -409,7 +413,7 @@ fn format_advice(report: &Report, speech: Speech<'_>) -> String {
     for (number, advice) in (1_usize..).zip(&report.advice) {
         let reason = describe_advice(advice, report.exact, speech);
         text += &format!("  {number}. {reason}\n");
-        commands += &format!("  {}\n", advice.line);
+        commands += &format!("{}\n", advice.line);
     }
     format!("{text}\n{commands}")
 }

@@ -69,6 +69,9 @@ sentences! {
     StillKept(revisions: String)
         "The file still contains {revisions} revisions of that key.",
         "文件中仍保留着这个 key 的 {revisions} 个 revision。";
+    GrowsBack
+        "If its client keeps writing this often, that history returns after a cleanup.",
+        "如果它的客户端继续这样频繁写入，清理之后历史版本还会再涨回来。";
     WrittenBy(name: String, times: String, writer: String, is_full: bool)
         "The key `{name}` was written {times} times, most recently by `{writer}`{is_full||. Stop \
          that client before you free space}.",

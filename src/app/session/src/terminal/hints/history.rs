@@ -70,7 +70,12 @@ fn no_space_hint(invocation: &Invocation<'_>) -> Option<Hint> {
     let can_compact = i64::try_from(revision).ok()? > invocation.state.store.compacted();
     let commands = runbook::commands("reclaim-space", &[("REVISION", &revision.to_string())]);
     // Compacting at the same revision twice is an error.
-    let line = commands.get(usize::from(!can_compact)..)?.join(" && ");
+    let commands = commands.get(usize::from(!can_compact)..)?.iter();
+    // A here-document follows the whole list, which stops at its first failure.
+    let (first_lines, documents): (Vec<_>, String) = commands
+        .map(|command| command.split_at(command.find('\n').unwrap_or(command.len())))
+        .unzip();
+    let line = first_lines.join(" && ") + &documents;
     // With authentication enabled, each of these commands would need credentials.
     make_hint(
         HintKind::NoSpace,
