@@ -198,10 +198,8 @@ async function phone(browser, base) {
   const viewport = { width: 390, height: 844 };
   const visitor = await Visitor.open(browser, base, { mode: "workbench", lang: "zh", viewport, hasTouch: true });
   const { page } = visitor;
-  const opener = page.getByRole("button", { name: "打开 etcd 快照……" });
-  const [button, room] = [await opener.boundingBox(), await page.locator(".shell").boundingBox()];
-  assert.ok(button.y + button.height <= room.y + room.height, "it is seen without scrolling");
-  await opener.click();
+  await visitor.button("菜单").click();
+  await page.getByRole("menuitem", { name: "打开 etcd 快照……" }).click();
   await viewer(page).getByText("k3s etcd-snapshot save", { exact: true }).waitFor();
   const long = `${"backup-of-a-cluster-".repeat(8)}.db`;
   await drop(page, [long, snapshot("kubernetes-new-3.5.db")]);
@@ -215,7 +213,7 @@ async function phone(browser, base) {
   assert.ok(inner <= outer, `${inner} wide on ${outer}`);
   const top = async (found) => (await found.boundingBox()).y;
   assert.ok(await top(viewer(page).getByRole("button", { name: "关闭" })) < 20);
-  assert.ok(await top(page.getByTestId("advice")) < await top(page.getByTestId("space")));
+  assert.ok(await top(page.getByTestId("groups")) < await top(page.getByTestId("advice")));
   await visitor.leave();
 }
 

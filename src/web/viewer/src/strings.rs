@@ -119,6 +119,9 @@ sentences! {
     Damage "File damage", "损坏情况";
 
     // Cleanup commands, and loading the data into the simulator.
+    LargestGroups "Largest key groups", "占用最多的 key 分组";
+    SizeWithHistory "Size, with history", "大小（含历史）";
+    OnKubeadm "on a kubeadm control plane, run this first", "如果是 kubeadm 控制平面，请先执行这条命令";
     Advice "Recommended cleanup", "清理建议";
     Rehearse "Rehearse on a copy", "在副本上演练";
     RehearseAbout

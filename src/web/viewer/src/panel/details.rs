@@ -100,10 +100,12 @@ pub(super) fn render_cleanup_advice(report: &Report, language: Language) -> Html
             if let Some(warning) = text::defragmentation_note(report, language.speech()) {
                 <small>{ render_prose(&warning) }</small>
             }
-            if let Some(before) = text::connection_note(report, language.speech()) {
-                <small>{ render_prose(&before) }</small>
-            }
-            <ol>{ for report.advice.iter().map(row) }</ol>
+            <ol>
+                if let Some(line) = database::advice::kubeadm_connection_hint(report) {
+                    <li>{ copyable_command(language, line) }<small>{ language.localize(&ViewerText::OnKubeadm) }</small></li>
+                }
+                { for report.advice.iter().map(row) }
+            </ol>
         </section>
     }
 }

@@ -18,8 +18,8 @@ fn key_for_headline_name<'a>(report: &'a Report, name: &str) -> Option<&'a str> 
         .or_else(|| Some(report.busiest.iter().find(has_name)?.key.as_str()))
 }
 
-/// Scrolls to the lists below the clicked summary sentence.
-fn scroll_to_lists(event: &MouseEvent) -> Option<()> {
+/// Scrolls to the lists below the clicked element.
+pub(super) fn scroll_to_lists(event: &MouseEvent) -> Option<()> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let body = target.closest(".viewer-body").ok()??;
     body.query_selector(".lists").ok()??.scroll_into_view();

@@ -8,6 +8,7 @@ mod decoded;
 mod deleted;
 mod details;
 mod excerpt;
+mod groups;
 mod headline;
 mod latest;
 mod names;

@@ -131,7 +131,7 @@ fn key_table(props: &Props, on_open: &Callback<String>, rows: &[KeyRow]) -> Html
     let max_bytes = rows.iter().map(|row| row.bytes).max().unwrap_or_default();
     let mut columns = vec![
         ViewerText::Name,
-        ViewerText::Size,
+        ViewerText::SizeWithHistory,
         ViewerText::Revisions,
         ViewerText::TotalWrites,
     ];
@@ -184,6 +184,21 @@ pub(super) fn KeyBrowser(props: &Props) -> Html {
             limit.set(PAGE_ROWS);
         })
     };
+    // The tree opens below the prefix that all keys share, such as `/registry/`.
+    let has_opened = use_mut_ref(|| false);
+    let rows = key_rows_from_answer(answer.as_ref()).map(|(rows, _)| rows);
+    let shared_prefix = rows
+        .filter(|rows| in_tree && !rows.is_empty())
+        .map(|rows| match rows {
+            [only] if only.key.ends_with('/') => Some(only.key.clone()),
+            _ => None,
+        });
+    let descend = navigate.clone();
+    use_effect_with(shared_prefix, move |prefix| match prefix {
+        Some(Some(prefix)) if !*has_opened.borrow() => descend.emit(prefix.clone()),
+        Some(_) => *has_opened.borrow_mut() = true,
+        None => {}
+    });
     let open = {
         let (navigate, choose) = (navigate.clone(), props.choose.clone());
         Callback::from(move |key: String| match key.ends_with('/') && in_tree {

@@ -20,6 +20,7 @@ use super::{
     details::{
         render_cleanup_advice, render_copy_report_button, render_damage_list, render_file_details,
     },
+    groups::largest_groups,
     headline::summary_headline,
     latest::{RecentWrites, leases_table},
     names::KeyBrowser,
@@ -288,16 +289,17 @@ fn Findings(props: &FindingsProps) -> Html {
     html! {
         <>
             { summary_headline(report, language, &on_headline_link) }
-            { space_usage_bar(report, language) }
+            <div class="beside-each-other">
+                { space_usage_bar(report, language) }
+                { largest_groups(report, language, &on_headline_link) }
+            </div>
             { render_damage_list(report, archive, language) }
             <div class="beside-each-other">
-                <div>
-                    { render_cleanup_advice(report, language) }
-                    <RehearseButton {language} desk={client.clone()} name={props.name.clone()}
-                        report={props.report.clone()} {looked_at} />
-                </div>
+                { render_cleanup_advice(report, language) }
                 <div>
                     { render_file_details(report, language) }
+                    <RehearseButton {language} desk={client.clone()} name={props.name.clone()}
+                        report={props.report.clone()} {looked_at} />
                     { render_copy_report_button(text::format_report(&props.name, report, language.speech()), language) }
                 </div>
             </div>

@@ -85,11 +85,16 @@ pub(crate) fn render_command_line(text: &str) -> Html {
     parts.into_iter().collect()
 }
 
-/// Renders a command line with a button that copies it.
+fn render_script(text: &str) -> Html {
+    let line = |line: &str| html! { <span class={line.trim_start().starts_with('#').then_some("muted")}>{ line }</span> };
+    text.split_inclusive('\n').map(line).collect()
+}
+
+/// Renders a command line or a script with a button that copies it.
 pub(crate) fn copyable_command(language: Language, text: &str) -> Html {
     html! {
         <div class="line">
-            <code>{ render_command_line(text) }</code>
+            if text.contains('\n') { <pre lang="en">{ render_script(text) }</pre> } else { <code>{ render_command_line(text) }</code> }
             <CopyButton {language} label={language.localize(&ViewerText::Copy)} text={text.to_owned()} />
         </div>
     }
