@@ -25,7 +25,7 @@ fn challenge_shows_each_database_against_its_quota() {
     let user = open_challenge("full-1");
     assert_eq!(user.text_of("cluster-summary"), "NOSPACE, no puts");
     let sizes = user.output_of(
-        r#"etcdctl endpoint status -w json | jq -r '.[0].Status | "\(.dbSize / 1000 | floor) / \(.dbSizeQuota / 1000) kB"'"#,
+        r#"etcdctl endpoint status -w json | jq -r '.[0].Status | "\(.dbSize / 1000 | round) / \(.dbSizeQuota / 1000) kB"'"#,
     );
     let screen = user.screen();
     assert_eq!(screen.first(".member-condition").text(), sizes.trim_end());

@@ -25,6 +25,11 @@ fn is_selected(entry: &LogEntry, query: &ConsoleQuery) -> bool {
         && (query.shell.as_ref()).is_none_or(|shell| command.shell == *shell)
 }
 
+/// A refused vote would tell a challenge's user whose log is behind.
+fn is_failed_campaign(entry: &LogEntry) -> bool {
+    matches!(&entry.body, Body::Event { event, .. } if event.may_repeat())
+}
+
 fn is_short(output: &Output) -> bool {
     let last = output.chunks.last();
     last.is_some_and(|last| last.lines_so_far <= UNFOLDED_LINES_MAX)
@@ -68,7 +73,11 @@ impl Session {
             index_of(query.first_id),
             index_of(query.end_id).min(log.entries.len()),
         );
-        let is_wanted = |index: &usize| is_selected(&log.entries[*index], query);
+        let is_challenge = self.task().is_some();
+        let is_wanted = |index: &usize| {
+            let entry = &log.entries[*index];
+            is_selected(entry, query) && !(is_challenge && is_failed_campaign(entry))
+        };
         let mut earlier = (first.max(after_boot)..present.min(end))
             .rev()
             .filter(is_wanted);

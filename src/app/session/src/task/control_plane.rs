@@ -35,6 +35,7 @@ const NEW_SNAPSHOT_PATHS: [&str; 4] = [
 
 /// The directory in which kubeadm stores the static Pod manifests.
 const MANIFEST_DIRECTORY: &str = "/etc/kubernetes/manifests";
+const RESTORED_DATA_DIR: &str = "/var/lib/etcd-from-backup";
 const STATIC_PODS: [&str; 4] = [
     "etcd",
     "kube-apiserver",
@@ -89,24 +90,25 @@ impl BackupPlan {
         }
     }
 
+    /// Returns the exam's short route, which suits a single control plane node.
     pub(super) fn solution(self) -> Vec<String> {
-        let sim::MemberConfig { name, peer_url, .. } = sim::Config::control_plane_member();
         let values = [
             ("SNAPSHOT", self.old_snapshot),
-            ("DATA_DIR", "/var/lib/etcd"),
-            ("NAME", &name),
-            ("PEER_URL", &peer_url),
-            ("INITIAL_CLUSTER", &format!("{name}={peer_url}")),
+            ("NEW_DATA_DIR", RESTORED_DATA_DIR),
         ];
-        let mut lines = vec![
+        vec![
             EXPORT_CERTIFICATES.to_owned(),
             format!("etcdctl snapshot save {}", self.new_snapshot),
-        ];
-        for procedure in ["stop-control-plane", "restore", "start-control-plane"] {
-            lines.extend(runbook::commands(procedure, &values));
-        }
-        lines.push("sleep 20".to_owned());
-        lines
+            runbook::command("restore-single-node", &values),
+            format!(
+                "sed -i 's#path: /var/lib/etcd$#path: {RESTORED_DATA_DIR}#' {MANIFEST_DIRECTORY}/etcd.yaml"
+            ),
+            "sleep 30".to_owned(),
+            format!(
+                "kubectl get {} -n shop",
+                self.object.0.replace('`', "").to_lowercase()
+            ),
+        ]
     }
 
     /// Returns the goals that are not met yet, based on the node's files and on etcd's data.

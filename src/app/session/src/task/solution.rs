@@ -54,7 +54,12 @@ impl Plan {
                 ];
                 lines.extend(runbook::commands("move-leader", &values));
             }
-            TaskKind::Full => lines.extend(runbook::commands("reclaim-space", &[])),
+            // The exported endpoints name every member, and etcdctl defragments them in turn.
+            TaskKind::Full => lines.extend([
+                runbook::command("reclaim-space/compact", &[]),
+                "etcdctl defrag --command-timeout=10m".to_owned(),
+                runbook::command("reclaim-space/disarm", &[]),
+            ]),
         }
         lines
     }

@@ -57,7 +57,9 @@ impl ClusterRenderer<'_> {
             let size = world.node(member)?.state().file_bytes();
             Some((size, world.config().flags.quota()))
         })?;
-        let label = format!("{} / {} kB", size / BYTES_PER_KB, quota / BYTES_PER_KB);
+        // etcdctl rounds too.
+        let kilobytes = |bytes| (bytes + BYTES_PER_KB / 2) / BYTES_PER_KB;
+        let label = format!("{} / {} kB", kilobytes(size), kilobytes(quota));
         Some((label, (size as f64 / quota as f64).min(1.0)))
     }
 }

@@ -11,12 +11,14 @@ use super::Catalog;
 use crate::{
     i18n::FeatureStrings as _,
     screens::{
+        challenge,
         frame::Context,
         navigation::{open, open_pasted_assignment},
         session_local::SessionLocal,
     },
 };
 use lesson::{Answer, Hit, errors::KnownError, parse_answers, search};
+use session::task::TaskKind;
 use ui_base::{
     assets,
     components::{Button, Card, Field, IconButton},
@@ -35,6 +37,8 @@ struct SearchCorpus {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum SearchResult {
     Lesson(String),
+    /// The challenge on the topic of the lesson before it.
+    Challenge(TaskKind),
     Answer(Answer),
     Error(Rc<KnownError>),
 }
@@ -62,6 +66,11 @@ impl SearchCorpus {
         search(&self.index, &self.errors, query)
             .into_iter()
             .filter_map(resolve)
+            .flat_map(|found| {
+                let is_related = |kind: &TaskKind| matches!(&found, SearchResult::Lesson(name) if name == kind.lesson_name());
+                let challenge = TaskKind::ALL.into_iter().find(is_related);
+                std::iter::once(found).chain(challenge.map(SearchResult::Challenge))
+            })
             .collect()
     }
 }
@@ -71,6 +80,7 @@ impl SearchResult {
     fn screen(&self) -> Option<Screen> {
         match self {
             Self::Lesson(name) => Some(Screen::lesson(name, None)),
+            Self::Challenge(kind) => Some(challenge::random_screen(*kind)),
             Self::Error(error) => Some(Screen::Error(error.name.clone())),
             Self::Answer(answer) => {
                 (!answer.lesson.is_empty()).then(|| Screen::lesson(&answer.lesson, None))
@@ -197,6 +207,13 @@ fn render_search_result(catalog: &Catalog<'_>, found: &SearchResult) -> Option<H
                 found.screen()?,
             )
         }
+        SearchResult::Challenge(kind) => link(
+            catalog.words.task().heading,
+            &format!("challenge-{}", kind.name()),
+            text(&kind.title().to_model()).into(),
+            catalog.words.task().rules,
+            found.screen()?,
+        ),
         SearchResult::Error(error) => {
             let title = html! { <code lang="en">{ error.title() }</code> };
             link(

@@ -66,13 +66,14 @@ pub(super) fn render_related_challenge_link(context: &Context, lesson: &str) -> 
     })
 }
 
+pub(super) fn random_screen(kind: TaskKind) -> Screen {
+    Screen::Challenge(actions::with_random_seed(kind).to_string())
+}
+
 fn opens_random(context: &Context, kind: TaskKind) -> Callback<MouseEvent> {
     let host = context.host.0.clone();
     Callback::from(move |_| {
-        navigation::open(
-            &host,
-            Screen::Challenge(actions::with_random_seed(kind).to_string()),
-        );
+        navigation::open(&host, random_screen(kind));
     })
 }
 
@@ -104,7 +105,8 @@ pub(super) fn ChallengeScreen(context: &Context) -> Html {
     };
     let frame = Frame {
         title: view.words.catalog().challenges,
-        has_cluster: true,
+        // A manifest needs the room more than a picture of one member.
+        has_cluster: task.kind != TaskKind::Backup,
         ..Frame::default()
     };
     frame.render(context, html! {
