@@ -75,6 +75,9 @@ async function assignAndCollect(browser, base) {
   assert.equal(await student.button("Edit this lesson").count(), 0);
   await student.page.locator("[data-act=hand-in]").click();
   await student.page.getByText("Steps done: 0 of 2. Questions answered: 0 of 1.").waitFor();
+  await student.page.getByRole("dialog").getByLabel("Your name").fill("=王小明");
+  await student.button("Replace the current answers with it").click();
+  assert.equal(await student.page.evaluate(() => localStorage.getItem("etcdscope.homework.quorum")), "1 0:0:1");
   await student.page.goto(`${base}?lang=en&editor`);
   assert.doesNotMatch(await codeEditor(student.page, "Lesson text").inputValue(), /A wrong answer/);
   await student.leave();

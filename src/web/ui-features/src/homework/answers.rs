@@ -22,6 +22,9 @@ const FURTHEST_SCRIPT: &str = ".session";
 /// Set if the teacher's link asks not to mark right answers. It outlasts discarded answers.
 const HIDES_ANSWERS: &str = ".unmarked";
 
+/// Starts the keys that hold an earlier student's work. No lesson's record starts with it.
+pub(super) const KEPT_MARK: char = '@';
+
 /// More steps than a lesson file can have. It bounds the memory for a damaged record.
 const MAX_STEPS: usize = 10_000;
 
@@ -159,7 +162,7 @@ impl Answers {
     pub(super) fn discard_all() {
         for name in Key::Homework("").suffixes() {
             let suffixes = [ATTEMPT_ID, HINTS, FURTHEST_STEPS, FURTHEST_SCRIPT];
-            if name.ends_with(HIDES_ANSWERS) {
+            if name.ends_with(HIDES_ANSWERS) || name.starts_with(KEPT_MARK) {
                 continue;
             }
             let is_record = !suffixes.iter().any(|suffix| name.ends_with(suffix));

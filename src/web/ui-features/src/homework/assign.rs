@@ -15,10 +15,7 @@ use session::play::LessonSource;
 use ui_base::{
     assets,
     components::{Button, Dialog, Field, Notice, Tone, Variant},
-    drawing::{
-        icon::{Glyph, icon},
-        prose::render_prose,
-    },
+    drawing::prose::render_prose,
     i18n::Strings,
     platform::{
         announce, clipboard,
@@ -214,8 +211,8 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
     };
     html! {
         <>
-            <button type="button" class="button button--quiet button--small assign" popovertarget={DIALOG_ID} title={strings.assign} onclick={choose.reform(|_| LinkOptions::default())}>
-                { icon(Glyph::Script) }<span>{ strings.assign }</span>
+            <button type="button" class="button button--quiet button--small assign" popovertarget={DIALOG_ID} title={strings.assign} aria-label={strings.assign} onclick={choose.reform(|_| LinkOptions::default())}>
+                { strings.assign_short }
             </button>
             <Dialog id={DIALOG_ID} title={strings.assign} words={props.words}>
                 <p>{ strings.assign_about }</p>

@@ -3,7 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::Answers;
+use super::{Answers, set_aside};
 use crate::{
     homework::version::LessonVersion,
     i18n::FeatureStrings as _,
@@ -142,6 +142,7 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
     let strings = bar.words.teaching();
     // The file and the link get the same time, so that they are the same submission.
     let (time, is_confirming) = (use_state(browser::unix_time), use_state_eq(|| false));
+    let is_storage_full = use_state_eq(|| false);
     let student_id = use_state_eq(|| Key::StudentId.text());
     let on_id = {
         let student_id = student_id.setter();
@@ -177,7 +178,11 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
     let discard = |is_everything: bool| {
         let (version, on_discard) = (bar.version(), bar.on_discard.clone());
         let is_puzzle = bar.puzzle.is_some();
+        let (name, is_storage_full) = (name.clone(), is_storage_full.setter());
         move |event| {
+            if is_everything && !name.is_empty() && !set_aside::keep_work(&name) {
+                return is_storage_full.set(true);
+            }
             version.iter().for_each(Answers::discard);
             if is_everything {
                 Answers::discard_all();
@@ -200,6 +205,7 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
                 <input type="text" autocomplete="off" maxlength={Submission::NAME_MAX.to_string()}
                     aria-label={strings.student_id} placeholder={strings.student_id} value={(*student_id).clone()} oninput={on_id} />
             </Field>
+            { render_kept_work_offer(bar, name) }
             <p><b>{ progress }</b></p>
             <p>{ strings.hand_in_about }</p>
             { buttons }
@@ -210,8 +216,9 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
                         <p>{ strings.discard_about }</p>
                         <div class="inline inline--wrap">
                             <Button onclick={discard(false)}>{ strings.confirm_discard }</Button>
-                            <Button onclick={discard(true)}>{ strings.discard_all }</Button>
+                            <Button onclick={discard(true)}>{ if name.is_empty() { strings.discard_all } else { strings.next_student } }</Button>
                         </div>
+                        if *is_storage_full { <p>{ strings.cannot_keep }</p> }
                     </div>
                 </Notice>
             }
@@ -220,6 +227,20 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
             </Button>
         </>
     }
+}
+
+/// Offers a student who returns to a shared computer their earlier answers.
+fn render_kept_work_offer(bar: &Props, name: &str) -> Option<Html> {
+    let (strings, student, version) = (bar.words.teaching(), name.to_owned(), bar.version());
+    let onclick = bar.on_discard.reform(move |event| {
+        set_aside::restore_work(&student);
+        version.iter().for_each(Answers::begin);
+        browser::toggle_popover(DIALOG_ID);
+        event
+    });
+    set_aside::has_kept_work(name).then(|| html! {
+        <Notice><p>{ strings.kept_work }{ " " }<Button size={Size::Small} {onclick}>{ strings.restore_work }</Button></p></Notice>
+    })
 }
 
 fn render_buttons(bar: &Props, homework: &Homework) -> Html {
