@@ -207,3 +207,22 @@ for (const lang of ["en", "zh"]) {
     await user.leave();
   });
 }
+
+test("console: a put that waits for its value does not swallow the next command", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&mode=playground", reducedMotion: "reduce" });
+  const submit = async (line) => {
+    await user.prompt().fill(line);
+    await user.page.keyboard.press("Enter");
+  };
+  await submit("put a");
+  await user.page.getByText("put is waiting for a value.").waitFor();
+  await user.prompt().fill("put a 1");
+  await user.byTestId("swallow-warning").waitFor();
+  await user.page.keyboard.press("Enter");
+  await expect(user.byTestId("health-revision")).toHaveText("r2");
+  expect((await user.exec("etcdctl get a --print-value-only")).stdout).toBe("1\n");
+  await submit("txn");
+  await user.button("Use the form").click();
+  await user.page.getByRole("group", { name: "txn" }).waitFor();
+  await user.leave();
+});

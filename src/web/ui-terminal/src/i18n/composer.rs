@@ -28,5 +28,8 @@ ui_base::texts! {
     comparison: &'static str = "A comparison needs ASCII quotes, brackets and spaces.", "比较条件要用半角的括号、引号和空格。";
     repair: &'static str = "Fix it", "改正";
     repair_and_run: &'static str = "Fix and run", "改正并运行";
+    looks_like_command: &'static str = "This looks like a command, not input.", "这看起来是命令，而不是输入。";
+    cancel_and_run: &'static str = "Run it instead", "改为运行它";
+    send_as_input: &'static str = "Send as input", "作为输入发送";
     run_as_typed: &'static str = "Run as typed", "按原样运行";
 }

@@ -45,6 +45,11 @@ ui_base::texts! {
     show_all: &'static str = "Show all", "显示全部";
     /// Takes the command that reads what the user types.
     reading: fn(&str) -> String = |command| format!("Input for {command}"), |command| format!("正在为 {command} 输入");
+    put_reads: &'static str = "put is waiting for a value. Type it, then end the input.", "put 在等待一个值。请输入，然后结束输入。";
+    txn_reads: &'static str =
+        "txn is waiting for if, then and else. End each with an empty line.",
+        "txn 在等待 if、then、else，每部分以空行结束。";
+    use_form: &'static str = "Use the form", "改用表单";
     end_input: &'static str = "End input", "结束输入";
 
     past_question: &'static str =

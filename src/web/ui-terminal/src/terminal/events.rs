@@ -391,7 +391,11 @@ impl PromptEvents {
             return true;
         }
         self.field.set_text("", "");
-        self.run_text(&self.find_repair(&text).map_or(text, |repair| repair.text));
+        if self.is_command_instead_of_input(&text) {
+            self.run_instead_of_reader(&text);
+        } else {
+            self.run_text(&self.find_repair(&text).map_or(text, |repair| repair.text));
+        }
         // The fields are about to go, and a phone's keyboard would close with them.
         if is_in_form {
             self.field.take_focus();

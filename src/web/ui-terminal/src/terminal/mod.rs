@@ -4,6 +4,7 @@
 //! and scrolling.
 
 mod assist;
+mod awaited_input;
 mod completion;
 mod completion_notes;
 mod composer;

@@ -262,7 +262,7 @@ fn render_completion_overlay(events: &PromptEvents) -> Html {
     };
     html! {
         <>
-            { events.render_repair().unwrap_or_else(|| events.render_choices(&on_accept)) }
+            { events.render_swallow_warning().or_else(|| events.render_repair()).unwrap_or_else(|| events.render_choices(&on_accept)) }
             if aid.unanswered_tabs > 0 {
                 <p class="no-completions">
                     { strings.terminal().no_completions }

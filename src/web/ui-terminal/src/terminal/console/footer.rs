@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::i18n::TerminalStrings as _;
+use crate::{i18n::TerminalStrings as _, terminal::awaited_input::Reader};
 use session::view::{Shell, ShellState};
 use ui_base::{
     command::UiCommand,
@@ -59,9 +59,24 @@ pub(super) fn render_reading_label(pane: &PanelProps, shell: &Shell) -> Html {
         })
     };
     let title = pane.host.read(|session| session.running_title(&shell.name));
+    let reader = pane
+        .host
+        .read(|session| Reader::in_shell(session, &shell.name));
+    let text = match (reader, title) {
+        (Some(Reader::Put), _) => strings.put_reads.to_owned(),
+        (Some(Reader::Transaction), _) => strings.txn_reads.to_owned(),
+        (None, Some(title)) => (strings.reading)(&title),
+        (None, None) => terminal.reading.to_owned(),
+    };
+    let open_form = on_click(|host, shell| {
+        let (start, end) = playground_logic::transaction::EMPTY;
+        host.interrupt(shell);
+        host.dispatch(UiCommand::FillPrompt(format!("{start}{end}")));
+    });
     html! {
-        <p class="console__reading">
-            <span>{ title.map_or_else(|| terminal.reading.to_owned(), |title| (strings.reading)(&title)) }</span>
+        <p class="console__reading" data-wraps={reader.map(|_| "true")}>
+            <span>{ text }</span>
+            if reader == Some(Reader::Transaction) { <Button size={Size::Small} onclick={open_form}>{ strings.use_form }</Button> }
             <Button size={Size::Small} shortcut="Control+D" onclick={on_click(|host, shell| host.apply(Input::EndOfInput { shell: shell.to_owned() }))}>
                 { strings.end_input }<kbd aria-hidden="true">{ "Ctrl-D" }</kbd>
             </Button>

@@ -246,7 +246,7 @@ pub fn Console(props: &Props) -> Html {
             .filter(|_| scope.job().is_none()),
         just_appeared,
     };
-    let is_empty = scope.is_empty(&console);
+    let is_empty = scope.is_empty(&console) && props.introduction.is_none();
     let shows_welcome = is_empty && !scope.is_guided;
     let parts = Parts {
         props,
