@@ -21,6 +21,10 @@ texts! {
     same_as: fn(u64) -> [String; 2] =
         |revision| [format!("same as rev {revision}"), format!("= rev {revision}")],
         |revision| [format!("与 rev {revision} 相同"), format!("= rev {revision}")];
+    /// Takes the number of further changed fields. Returns the text that follows the first, and one for all.
+    more_changes: fn(usize) -> [String; 2] =
+        |more| [format!(", {more} more"), format!("{} changes", more + 1)],
+        |more| [format!(" 等 {} 处", more + 1), format!("{} 处修改", more + 1)];
     new_leader: &'static str = "new leader", "新 Leader";
     membership: &'static str = "members", "成员变更";
     bookkeeping: &'static str = "internal", "内部条目";

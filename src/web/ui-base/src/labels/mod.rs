@@ -1,8 +1,10 @@
 //! Shortens keys, values and durations to fit the space that the store diagram has for them.
 
+mod json;
 mod names;
 mod values;
 
+pub use json::indent_json;
 pub use names::shorten_names;
 pub use values::{ValueLabel, changed_fields, fit_value_labels};
 

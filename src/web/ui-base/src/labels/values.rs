@@ -90,7 +90,7 @@ impl ValueLabel {
                 label.choices = vec![escape(value), long, short];
                 label.is_same_as_previous = previous == Some(value);
             } else if let Some(previous) = previous {
-                label.count_changed_fields(value, previous);
+                label.count_changed_fields(value, previous, strings);
             }
             label
         };
@@ -113,7 +113,7 @@ impl ValueLabel {
         }
     }
 
-    fn count_changed_fields(&mut self, value: &[u8], previous: &[u8]) {
+    fn count_changed_fields(&mut self, value: &[u8], previous: &[u8], strings: &Words) {
         let mut fields = changed_fields(value, previous);
         let name_of = |field: &str| {
             field
@@ -124,7 +124,7 @@ impl ValueLabel {
         // A field without a name, such as an array element, may just have been replaced.
         removed.retain(|old| fields.iter().all(|new| name_of(new) != name_of(old)));
         fields.extend(removed.iter().map(|old| format!("−{old}")));
-        if let [first, more @ ..] = &fields[..] {
+        if let Some(first) = fields.first() {
             // The name of an object or array has no value of its own, and its fields follow.
             let separated = fields
                 .iter()
@@ -133,27 +133,30 @@ impl ValueLabel {
                 "…{}",
                 String::from_iter(separated).trim_end_matches(',')
             ));
-            self.show_field(
-                first,
-                &if more.is_empty() {
-                    String::new()
-                } else {
-                    format!(" (+{})", more.len())
-                },
-            );
+            let mut leaves = fields.iter().filter(|field| !field.ends_with(':'));
+            let first = leaves.next().unwrap_or(first);
+            self.show_field(first, leaves.count(), strings);
         }
     }
 
-    fn show_field(&mut self, field: &str, more: &str) {
-        let bare = format!("…{}{more}", field.replace('"', "").replace(": ", ":"));
+    /// Adds the labels that name one changed field, and count `more`.
+    fn show_field(&mut self, field: &str, more: usize, strings: &Words) {
+        let bare = format!("…{}", field.replace('"', "").replace(": ", ":"));
+        if more > 0 {
+            let [and_more, count] = (strings.more_changes)(more);
+            self.field_width = Some(mono_width(&format!("{bare}{and_more}"), 1.0));
+            return self
+                .choices
+                .extend([format!("…{field}{and_more}"), bare + &and_more, count]);
+        }
         self.field_width = Some(mono_width(&bare, 1.0));
-        self.choices.extend([format!("…{field}{more}"), bare]);
+        self.choices.extend([format!("…{field}"), bare]);
         // A removed field has no value to show.
         if let Some((_, value)) = field
             .split_once([':', '='])
             .filter(|_| !field.starts_with('−'))
         {
-            self.choices.push(format!("…{}{more}", value.trim()));
+            self.choices.push(format!("…{}", value.trim()));
         }
     }
 
@@ -237,16 +240,25 @@ mod tests {
             [
                 r#"{"db":"pg-1","po…"#,
                 r#"…"pool":50"#,
-                r#"…"db":"pg-2" (+1)"#,
+                "…db:pg-2, 1 more",
                 r#"…−"debug":true"#,
                 "same as rev 2"
             ]
         );
         assert_eq!(
             fit(&[r#"{"a":1,"b":2,"c":3}"#, r#"{"a":9,"b":2}"#], 11)[1],
-            r#"…"a":9 (+1)"#
+            "2 changes"
         );
         assert_eq!(fit(&values, 8)[..2], [r#"{"db":"…"#, "…pool:50"]);
+    }
+
+    #[test]
+    fn new_nested_object_is_labeled_with_a_field_that_has_a_value() {
+        let values = [
+            r#"{"db":"pg-1","pool":20}"#,
+            r#"{"db":"pg-1","pool":20,"flags":{"beta":true}}"#,
+        ];
+        assert_eq!(fit(&values, 14)[1], r#"…"beta":true"#);
     }
 
     #[test]

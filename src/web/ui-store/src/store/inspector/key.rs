@@ -13,7 +13,7 @@ use ui_base::{
         geometry::text::{elide_middle, mono_width},
         glossary::field_name_with_glossary,
     },
-    labels::{ValueLabel, changed_fields, fit_value_labels},
+    labels::{ValueLabel, changed_fields, fit_value_labels, indent_json},
 };
 use units::LeaseId;
 
@@ -119,11 +119,13 @@ fn render_value(context: &Context<'_>, detail: &KeyDetail) -> Html {
     } else if detail.value.is_empty() {
         html! { <span class="muted">{ context.words.store().empty_value }</span> }
     } else {
-        let segments = diff(
-            previous.map_or(&detail.value, |row| &row.value),
-            &detail.value,
-        )
-        .into_iter();
+        let readable =
+            |bytes: &[u8]| indent_json(bytes).map_or_else(|| bytes.to_vec(), String::into_bytes);
+        let (old, new) = (
+            readable(previous.map_or(&detail.value, |row| &row.value)),
+            readable(&detail.value),
+        );
+        let segments = diff(&old, &new).into_iter();
         segments
             .map(|(kind, bytes)| match kind {
                 DiffKind::Same => with_breaks(bytes),
