@@ -26,6 +26,8 @@
 //!   lack. Advice must warn against this step on 3.5.0 to 3.5.5, where a crash during it can make
 //!   the member inconsistent (etcd pull request 14730).
 //! * **`reclaim-space/disarm`** clears every alarm, so never recommend it while CORRUPT is raised.
+//! * **`REVISION`** sets its output format through the environment, because etcdctl rejects `-w` when
+//!   `ETCDCTL_WRITE_OUT` is exported.
 //! * **`check-members`** names every member, because `--cluster` and `member list` need a quorum.
 //! * **`move-leader`** needs etcdctl 3.4.21, 3.5.5 or later. Earlier ones reject every `ETCDCTL_`
 //!   variable in this subcommand.
@@ -150,7 +152,7 @@ mod tests {
     fn placeholder_uses_given_value_then_default_then_stays_unfilled() {
         let compact = |values| command("reclaim-space/compact", values);
         assert!(compact(&[("REVISION", "4")]).starts_with("etcdctl compaction 4 --"));
-        assert!(compact(&[]).starts_with("etcdctl compaction $(etcdctl endpoint status"));
+        assert!(compact(&[]).starts_with("etcdctl compaction $(ETCDCTL_WRITE_OUT=fields etcdctl"));
         assert_eq!(
             command("restore-single-node/restore", &[("DATA_DIR", "d")]),
             "etcdutl snapshot restore SNAPSHOT --data-dir=NEW_DATA_DIR"
