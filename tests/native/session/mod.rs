@@ -12,6 +12,7 @@ mod console;
 mod control_plane;
 mod counterfactuals;
 mod delete_guard;
+mod demonstrations;
 mod drawn_outcomes;
 mod elections;
 mod error_catalog;

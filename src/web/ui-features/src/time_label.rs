@@ -53,6 +53,7 @@ fn describe_time(props: &Props) -> String {
     match state {
         TimeState::Running => (strings.running_at)(&time),
         TimeState::Paused => (strings.paused_at)(&time),
+        TimeState::Waiting => (strings.waiting_at)(&time),
         TimeState::WaitingForTyping => strings.paused_for_typing.to_owned(),
         TimeState::WaitingForFirstCommand => strings.paused_until_command.to_owned(),
         TimeState::LookingAhead => strings.looking_ahead.to_owned(),

@@ -16,6 +16,9 @@ pub const MAX_PARTS: usize = 100;
 pub const MAX_MINUTES: u32 = 180;
 pub const MAX_TEXT_CHARS: usize = 2_000;
 
+/// Separates a part from its notes. [`escape`] never writes it.
+const NOTES_SEPARATOR: &str = "~n";
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Content {
     Lesson {
@@ -69,6 +72,8 @@ fn unescape(text: &str) -> String {
 pub struct Part {
     pub minutes: u32,
     pub content: Content,
+    /// The teacher's private notes, which are never projected.
+    pub notes: String,
 }
 
 /// A lecture has at least one part.
@@ -104,10 +109,11 @@ impl Lecture {
     /// # Errors
     /// Fails if the text is incomplete, or names content that does not exist.
     pub fn parse(text: &str) -> Result<Self, LectureError> {
+        let has_notes = text.starts_with("4_");
         let parts = match LECTURES.iter().find(|(name, _)| *name == text) {
             Some((_, parts)) => parts,
             None => match text.split_once('_') {
-                Some(("1" | "2", rest)) => {
+                Some(("1" | "2" | "4", rest)) => {
                     rest.strip_suffix("_end").ok_or(LectureError::Incomplete)?
                 }
                 _ => return Err(LectureError::Unknown),
@@ -116,9 +122,14 @@ impl Lecture {
         if parts.split('_').count() > MAX_PARTS {
             return Err(LectureError::TooLong(MAX_PARTS));
         }
-        let parts = (1..)
-            .zip(parts.split('_'))
-            .map(|(number, part)| Part::parse(part).ok_or(LectureError::InvalidPart(number)));
+        let parts = (1..).zip(parts.split('_')).map(|(number, part)| {
+            let part = if has_notes {
+                Part::parse_with_notes(part)
+            } else {
+                Part::parse(part)
+            };
+            part.ok_or(LectureError::InvalidPart(number))
+        });
         Ok(Self {
             parts: parts.collect::<Result<_, _>>()?,
         })
@@ -135,6 +146,16 @@ impl Lecture {
 }
 
 impl Part {
+    fn parse_with_notes(text: &str) -> Option<Self> {
+        let (part, notes) = text.split_once(NOTES_SEPARATOR).unwrap_or((text, ""));
+        let notes =
+            Some(unescape(notes)).filter(|notes| notes.chars().count() <= MAX_TEXT_CHARS)?;
+        Some(Self {
+            notes,
+            ..Self::parse(part)?
+        })
+    }
+
     /// Parses `KIND.MINUTES.DETAILS`.
     pub fn parse(text: &str) -> Option<Self> {
         let mut fields = text.splitn(3, '.');
@@ -161,7 +182,11 @@ impl Part {
                 unescape(rest),
             ),
         };
-        (minutes <= MAX_MINUTES).then_some(Self { minutes, content })
+        (minutes <= MAX_MINUTES).then_some(Self {
+            minutes,
+            content,
+            notes: String::new(),
+        })
     }
 }
 
@@ -189,13 +214,13 @@ fn parse_lesson(text: &str) -> Option<Content> {
 
 impl fmt::Display for Lecture {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // Earlier releases can open a lecture that needs nothing of version 2.
-        let is_own = |part: &Part| matches!(part.content, Content::Own(..));
-        f.write_str(if self.parts.iter().any(is_own) {
-            "2"
-        } else {
-            "1"
-        })?;
+        // Earlier releases can open a lecture that needs nothing of a later version. Version 3 is a reference.
+        let version = |part: &Part| match part.content {
+            _ if !part.notes.is_empty() => 4,
+            Content::Own(..) => 2,
+            _ => 1,
+        };
+        write!(f, "{}", self.parts.iter().map(version).max().unwrap_or(1))?;
         for part in &self.parts {
             write!(f, "_{part}")?;
         }
@@ -205,7 +230,11 @@ impl fmt::Display for Lecture {
 
 impl fmt::Display for Part {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { minutes, content } = self;
+        let Self {
+            minutes,
+            content,
+            notes,
+        } = self;
         match content {
             Content::Own(kind, name) => write!(f, "{}.{minutes}.{}", kind.keyword(), escape(name)),
             Content::Lesson {
@@ -223,6 +252,10 @@ impl fmt::Display for Part {
             Content::Text(text) => write!(f, "text.{minutes}.{}", escape(text)),
             Content::Playground => write!(f, "playground.{minutes}"),
             Content::Homework(name) => write!(f, "homework.{minutes}.{name}"),
+        }?;
+        match notes.is_empty() {
+            true => Ok(()),
+            false => write!(f, "{NOTES_SEPARATOR}{}", escape(notes)),
         }
     }
 }
@@ -251,6 +284,20 @@ mod tests {
             text.char_indices()
                 .all(|(end, _)| Lecture::parse(&text[..end]).is_err())
         );
+    }
+
+    #[test]
+    fn notes_need_version_4_and_round_trip() {
+        let mut lecture = Lecture::parse("1_text.2.a~nb_playground.5_end").expect("a lecture");
+        assert_eq!(lecture.parts[0].content, Content::Text("a~nb".to_owned()));
+        lecture.parts[0].notes = "ask ~n_end 租约".to_owned();
+        lecture.parts[1].notes = "pause".to_owned();
+        let text = lecture.to_string();
+        assert_eq!(
+            text,
+            "4_text.2.a~tnb~nask ~tn~uend 租约_playground.5~npause_end"
+        );
+        assert_eq!(Lecture::parse(&text), Ok(lecture));
     }
 
     #[test]

@@ -30,6 +30,8 @@ mod task;
 mod typed;
 mod undo;
 
+#[doc(hidden)]
+pub use crate::time::{Demonstration, DemonstrationStep};
 pub use autoplay::{
     is_at_step, open_at_step, open_custom_at_step, play_step, play_step_with_programs,
     step_start_position, violation_observed_at,

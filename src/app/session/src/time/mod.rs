@@ -10,6 +10,7 @@
 
 mod branch;
 mod chronicle;
+mod demonstration;
 mod facts;
 mod keyframes;
 mod other_release;
@@ -22,6 +23,7 @@ mod waterfall;
 
 pub(super) use branch::{Branch, Fork, INPUTS_MAX};
 pub(super) use chronicle::{Chronicle, CommitRecord, LeaseEvent, partition_point};
+pub use demonstration::{Demonstration, DemonstrationStep};
 pub use facts::ReplayedStep;
 pub use position::Position;
 pub use rebase::{Pairing, Rebase, RebaseError, SkipReason, SkippedInput, find_generated_ids};

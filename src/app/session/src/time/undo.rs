@@ -32,6 +32,16 @@ impl Session {
             .filter(|input| matches!(input, Input::File { .. } | Input::Borrow(_)))
             .cloned()
             .collect();
+        self.truncate_to(at);
+        for file in files {
+            // A file is rejected only if it depended on an undone command, and then goes with it.
+            drop(self.apply_input(file));
+        }
+        self.undone = undone;
+    }
+
+    /// Makes `at` the end of the current branch, and keeps nothing that came later.
+    pub(super) fn truncate_to(&mut self, at: Position) {
         self.seek_to_target(ReplayTarget::At(at));
         let (current, end) = (self.current_branch, self.position());
         let old = &self.branches[current];
@@ -47,11 +57,6 @@ impl Session {
                 fork.at = fork.at.min(end);
             }
         }
-        for file in files {
-            // A file is rejected only if it depended on an undone command, and then goes with it.
-            drop(self.apply_input(file));
-        }
-        self.undone = undone;
         self.navigation_count += 1;
     }
 

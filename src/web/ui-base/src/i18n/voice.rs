@@ -41,12 +41,12 @@ texts! {
     back_to_present: fn(PresentPlayback) -> &'static str =
         |now| match now {
             PresentPlayback::Running => "Back to the present. Simulation running.",
-            PresentPlayback::AutoPaused => "Back to the present. Simulation paused until you run the next command.",
+            PresentPlayback::AutoPaused => "Back to the present. Time waits for your next command.",
             PresentPlayback::Paused => "Back to the present. Simulation paused. Press Play to resume.",
         },
         |now| match now {
             PresentPlayback::Running => "已回到现在，模拟运行中。",
-            PresentPlayback::AutoPaused => "已回到现在，模拟已暂停，运行下一条命令后继续。",
+            PresentPlayback::AutoPaused => "已回到现在，时间在等你的下一条命令。",
             PresentPlayback::Paused => "已回到现在，模拟已暂停。按“播放”继续。",
         };
 

@@ -40,15 +40,22 @@ ui_base::texts! {
     empty_playground: &'static str = "Playground, empty", "自由练习（空集群）";
     current_playground: &'static str = "Playground, as it is now", "自由练习（当前的样子）";
     demo: &'static str = "Demonstration", "演示";
-    /// Takes the number of members, the leader and the revision.
-    demo_title: fn(usize, &str, u64) -> String =
-        |members, leader, revision| format!("{members} servers, leader {leader}, revision {revision}"),
-        |members, leader, revision| format!("{members} 台服务器，Leader 是 {leader}，revision {revision}");
+    /// Takes the first command, and the number of commands.
+    demo_title: fn(&str, usize) -> String =
+        |first, count| if count > 1 { format!("{first} and {} more", count - 1) } else { first.to_owned() },
+        |first, count| if count > 1 { format!("{first} 等 {count} 条命令") } else { first.to_owned() };
     continue_own: fn(&str) -> String = |title| format!("Continue your “{title}”"), |title| format!("继续编辑你的“{title}”");
     scan_homework: &'static str = "Scan the code to open your homework.", "扫码打开作业。";
     demo_help: &'static str =
-        "To prepare a demonstration, set up the cluster in the playground. Then add “Playground, as it is now”.",
-        "要准备演示，先在“自由练习”里布置好集群，再添加“自由练习（当前的样子）”。";
+        "To prepare a demonstration, run its commands in the playground. Then add “Playground, as it is now”. Each click plays one command.",
+        "要准备演示，先在“自由练习”里运行这些命令，再添加“自由练习（当前的样子）”。演示时每按一次播放一条。";
+    demo_start: &'static str = "Page Down plays this demonstration, one command at a time.", "按 Page Down 逐条播放这段演示。";
+    demo_returned: &'static str =
+        "Back to the demonstration. What the class typed is kept as another timeline. Choose it in the bar at the bottom.",
+        "已回到演示。课堂上输入的命令保留在另一条时间线里，可在底部的时间栏里切换。";
+    own_notes: &'static str = "Your notes", "你的备注";
+    add_notes: &'static str = "Add private notes", "添加私人备注";
+    own_notes_help: &'static str = "Private notes: printed with the speaker notes, and never projected", "私人备注：随讲义打印，不会出现在投影上";
     missing_part: &'static str = "Missing part", "缺失的部分";
     missing_help: &'static str =
         "This part was deleted, has an error, or is in another browser's My work. There, use “Copy lecture link”, which includes it.",
@@ -64,6 +71,7 @@ ui_base::texts! {
     end: &'static str = "End of the lecture", "讲座结束";
     resume: &'static str = "Back to the lecture", "回到讲座";
     what_if: &'static str = "What if?", "如果……会怎样？";
+    undid_what_if: &'static str = "The commands typed in class were undone.", "课堂上输入的命令已撤销。";
     restore: &'static str = "Restore the what-if", "恢复刚才的尝试";
     edit_slide: &'static str = "Edit the text", "编辑文字";
     slide_syntax: &'static str =
@@ -73,8 +81,8 @@ ui_base::texts! {
         "My work has another version of this lecture. Your changes here go to a separate, numbered copy.",
         "“我的作品”里有这个讲座的另一个版本。在这里做的修改会保存到另一份带编号的副本。";
     what_if_help: &'static str =
-        "Page Down returns to the script. Page Up undoes one command.",
-        "按 Page Down 回到脚本，按 Page Up 撤销一条命令。";
+        "Page Down undoes this, and returns to the script. Page Up undoes one command.",
+        "按 Page Down 撤销这些命令并回到脚本，按 Page Up 撤销一条。";
     improvise: &'static str =
         "To answer a “what if?”, type any command, or click a member or a link. Time passes only during a command, so press “Skip 5 s” to see an election. Page Down returns to the script, also from the playground. There, Scenes has an empty cluster of 5 servers, and the list at the prompt chooses the member that gets your commands. To split five members, type: sim partition 1 2 / 3 4 5.",
         "要回答“如果……会怎样”，可以输入任何命令，或点击成员和连线。时间只在命令运行时流逝，想看选举请点“快进 5 秒”。按 Page Down 回到脚本；从“自由练习”也能这样返回。在“自由练习”里，“场景”中有 5 台服务器的空集群，命令行旁的列表可以选择把命令发给哪个成员。要把五个成员分成两组，输入：sim partition 1 2 / 3 4 5。";

@@ -53,15 +53,16 @@ ui_base::texts! {
     goal_reached: &'static str = "You reached the goal. The explanation refers to these commands, so run them too.", "你已经达成目标。后面的讲解要用到这些命令，请再运行一遍。";
     still_running: &'static str = "Your command is still running.", "你的命令还在运行。";
     stop_command: &'static str = "Stop it", "停止";
-    paused: &'static str = "Time is paused while you read.", "你阅读时，时间是暂停的。";
+    paused: &'static str = "Time waits while you read.", "你阅读时，时间会等你。";
     recap: &'static str = "In short", "本课回顾";
 
     running_at: fn(&str) -> String = |time| format!("Running {time}"), |time| format!("运行中 {time}");
     paused_at: fn(&str) -> String = |time| format!("Paused at {time}"), |time| format!("已暂停 {time}");
+    waiting_at: fn(&str) -> String = |time| format!("Time waits at {time}"), |time| format!("时间停在 {time}");
     looking_back_at: fn(&str) -> String = |time| format!("Looking back at {time}"), |time| format!("回看 {time}");
-    looking_ahead: &'static str = "Paused while you look ahead", "查看未来时暂停";
+    looking_ahead: &'static str = "Waits while you look ahead", "查看未来时，时间不走";
 
-    paused_for_typing: &'static str = "Paused while you type", "正在输入，时间已暂停";
+    paused_for_typing: &'static str = "Waits while you type", "输入时，时间不走";
     paused_until_command: &'static str = "Starts with your first command", "从第一条命令开始计时";
     elected: fn(&str) -> String = |member| format!("{member} elected"), |member| format!("{member} 当选");
     now: &'static str = "Now", "现在";

@@ -400,6 +400,7 @@ impl Host {
             shell: shell.to_owned(),
             line: lines,
         };
+        self.wait_after_fault(&input);
         let result = self.inner.session.borrow_mut().apply_input(input);
         if let Err(error) = result {
             return self.print_action_error(shell, error);

@@ -62,14 +62,16 @@ impl Host {
             && run.time_to_next_check(self.now()) == POLL_INTERVAL
             && !self.read(Session::has_work_in_progress)
             && !self.has_interactive_request()
-            && !self.has_scene_traffic()
+            && !self.has_playground_traffic()
             && is_playing() != Some(true)
             && !self.read(session::play::is_delivering_events)
     }
 
-    /// A scene's jobs react to a command, as when the next waiter takes a lock, without being busy.
-    fn has_scene_traffic(&self) -> bool {
-        self.scene().is_some() && self.read(Session::traffic) != Traffic::Quiet
+    /// In the playground, a command has effects after its response: the followers learn of the commit, and the next
+    /// waiter takes a lock.
+    fn has_playground_traffic(&self) -> bool {
+        (self.scene().is_some() || self.is_playground_shown())
+            && self.read(Session::traffic) != Traffic::Quiet
     }
 
     /// A command such as `txn -i` still counts as reading while its request is under way.

@@ -29,6 +29,7 @@ pub mod motion;
 mod navigation;
 mod notifications;
 mod player;
+mod presenting;
 mod programs;
 mod prompt_shell;
 mod reset;
@@ -263,6 +264,7 @@ impl Host {
         if let Input::Fault(_) | Input::Interrupt { .. } = input {
             self.round_up_to_millisecond();
         }
+        self.wait_after_fault(&input);
         let ends_input = matches!(input, Input::EndOfInput { .. });
         let result = self.inner.session.borrow_mut().apply_input(input);
         if ends_input {

@@ -55,7 +55,7 @@ impl Host {
         self.mark_as_scene("");
     }
 
-    fn mark_as_scene(&self, name: &str) {
+    pub(super) fn mark_as_scene(&self, name: &str) {
         self.set_panel_state(SCENE_KEY, format!("{name} {}", self.input_count()));
         self.set_clock(PlaybackClock::wait_for_reader);
     }

@@ -17,7 +17,10 @@ const OPEN_DIALOG_SELECTOR: &str = ".dialog:is(:popover-open, [open])";
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimeState {
     Running,
+    /// The user has stopped time, and commands wait too.
     Paused,
+    /// Time stands still while the user reads or talks, and runs for the next command.
+    Waiting,
     /// A command is being typed, and a lease must not expire meanwhile.
     WaitingForTyping,
     /// A challenge's timer starts with its first command.
@@ -46,7 +49,10 @@ impl Host {
         } else if self.is_looking_ahead() {
             TimeState::LookingAhead
         } else if !self.inner.clock.borrow().is_advancing() {
-            TimeState::Paused
+            match self.inner.clock.borrow().auto_pauses {
+                true => TimeState::Waiting,
+                false => TimeState::Paused,
+            }
         } else {
             self.reason_to_wait().unwrap_or(TimeState::Running)
         }
@@ -109,7 +115,7 @@ impl Host {
     pub(super) fn reason_to_wait(&self) -> Option<TimeState> {
         let (clock, typing) = (self.inner.clock.borrow(), &self.inner.attention);
         if self.is_waiting_for_dialog() || self.is_waiting_for_explanation() {
-            Some(TimeState::Paused)
+            Some(TimeState::Waiting)
         } else if typing.is_looking_ahead.get()
             && clock.goal_run.is_none()
             && !clock.has_external_clients

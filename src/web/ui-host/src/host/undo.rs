@@ -66,7 +66,7 @@ impl Host {
         self.server_status() == ServerStatus::ConnectedHere
     }
 
-    fn change_history(&self, change: &dyn Fn(&mut Session) -> bool) -> bool {
+    pub(super) fn change_history(&self, change: &dyn Fn(&mut Session) -> bool) -> bool {
         self.discard_queued_commands();
         self.forget_undone_start();
         self.begin_navigation();

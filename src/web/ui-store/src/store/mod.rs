@@ -180,7 +180,10 @@ fn StoreContent(props: &StoreContentProps) -> Html {
     let preview = preview::use_preview(
         props,
         &draft,
-        is_at_present && (is_free_play || props.store.is_practice),
+        // A class should guess the result.
+        is_at_present
+            && (is_free_play || props.store.is_practice)
+            && !ui_base::platform::browser::is_presenting(),
     );
     let addition = preview
         .as_ref()

@@ -28,7 +28,7 @@ const ENGLISH = {
   offline: "a page on a disk or in a sandbox",
   lesson: "etcdscope lesson",
   figure: "Animated figure",
-  paused: "The clock is paused while you read.",
+  paused: "Time waits while you read.",
   keptAlive:
     "A keep-alive is renewing its lease, so waiting won't make that one expire. Select Stop in its block first.",
   wait: (/** @type {string} */ time) => `Wait ${time}`,
@@ -69,7 +69,7 @@ const CHINESE = {
   offline: "磁盘或沙箱中的页面",
   lesson: "etcdscope 课程",
   figure: "动图",
-  paused: "阅读时，时钟是暂停的。",
+  paused: "你阅读时，时间会等你。",
   keptAlive: "keep-alive 正在续租，所以等待不会让它的租约过期。请先在那个代码块里点“停止”。",
   wait: (time) => `等待 ${time}`,
   left: (time) => `还剩 ${time}`,

@@ -275,6 +275,10 @@ fn rehearse(
             .lines()
             .next()
             .unwrap_or_default()
+            .split(' ')
+            .filter(|word| !word.starts_with("--endpoints="))
+            .collect::<Vec<_>>()
+            .join(" ")
             .replace('`', "'"),
         last_output,
     })

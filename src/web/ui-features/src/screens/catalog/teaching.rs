@@ -72,6 +72,7 @@ pub(super) fn render_teacher_section(context: &Context) -> Html {
                         { strings.lesson().presentation_mode }
                     </Button>
                 }
+                { lecture::render_new_lecture_button(&context.host.0, strings) }
                 <Button size={Size::Small} onclick={context.opens(Screen::GradeBook)}>
                     { strings.teaching().collect }
                 </Button>
@@ -123,7 +124,10 @@ pub(in crate::screens) fn render_teacher_page(context: &Context, error: Option<S
         <Page test_id="teaching" top={html! { <p class="inline">{ back }</p> }} heading={words.lecture().for_teachers} text={words.lecture().teaching_about} {guide} {foot}>
             <div class="stack">
                 <div class="cards cards--wide">{ for screens.into_iter().zip(titles).zip(words.lecture().tools_about).map(card) }</div>
-                <section class="card"><h2 class="card__title">{ words.lecture().lectures }</h2>{ lecture::render_lecture_list(host, words) }</section>
+                <section class="card">
+                    <div class="inline"><h2 class="card__title">{ words.lecture().lectures }</h2><span class="push" />{ lecture::render_new_lecture_button(host, words) }</div>
+                    { lecture::render_lecture_list(host, words) }
+                </section>
                 <section class="card">
                     <h2 class="card__title">{ words.lesson().demos }</h2>
                     { render_demo_list(context, "moment") }

@@ -11,9 +11,10 @@ use lesson::{
     Lesson, LessonSummary,
     lecture::{Content, OwnPart, Part, SLIDES},
 };
+use session::Input;
 use ui_base::{
     components::{Button, Field, Size},
-    drawing::prose::strip_markup,
+    drawing::{geometry::text::elide_middle, prose::strip_markup},
     i18n::Strings,
     platform::{
         announce,
@@ -26,6 +27,8 @@ use ui_host::host::{Host, StableHost, list_cluster};
 /// The number of choices that are offered before the teacher types, and the most that a search shows.
 const SUGGESTIONS: usize = 7;
 const MAX_RESULTS: usize = 60;
+/// The length to which a demonstration's title shortens its first command.
+const TITLE_CHARS: usize = 40;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -78,11 +81,25 @@ fn list_choices(
         for item in kind.list().into_iter().filter_map(Item::load) {
             own.extend(parts.iter().map(|&(part, minutes)| {
                 let content = Content::Own(part, item.work.name.clone());
-                let title = Texts::default().title(&content, words);
+                let mut title = Texts::default().title(&content, words);
+                // Unnamed clusters differ only in their commands.
+                if kind == WorkKind::Cluster && item.details.title.is_empty() {
+                    title = format!(
+                        "{title} · {}",
+                        elide_middle(&item.describe(words).1, TITLE_CHARS)
+                    );
+                }
                 choice(
                     &title,
                     words.my_work().kinds[kind as usize],
-                    Some(Part { minutes, content }.to_string()),
+                    Some(
+                        Part {
+                            minutes,
+                            content,
+                            notes: String::new(),
+                        }
+                        .to_string(),
+                    ),
                 )
             }));
         }
@@ -134,22 +151,28 @@ fn list_choices(
     )
 }
 
-/// Saves the playground under a title that says who leads, and returns the part that shows it.
+/// Saves the playground under a title that names its first command, and returns the part that shows it.
 fn save_demonstration(host: &Host, words: &Strings) -> Option<Part> {
     let playground = host.playground_session()?;
-    let (item, cluster) = (list_cluster(&playground)?, playground.cluster());
+    let item = list_cluster(&playground)?;
     let details = item.details();
-    if let Some(leader) = cluster.leader.filter(|_| details.title.is_empty()) {
-        let title = (words.lecture().demo_title)(
-            cluster.voters,
-            cluster.member_name(leader),
-            cluster.revision,
+    let commands = || playground.inputs().filter(|input| input.is_command());
+    if let Some(Input::Submit { line, .. }) = commands().next().filter(|_| details.title.is_empty())
+    {
+        let first = elide_middle(
+            line.trim_start_matches("etcdctl ")
+                .lines()
+                .next()
+                .unwrap_or_default(),
+            TITLE_CHARS,
         );
+        let title = (words.lecture().demo_title)(&first, commands().count());
         item.set_details(&Details { title, ..details });
     }
     Some(Part {
         minutes: 5,
         content: Content::Own(OwnPart::Demo, item.name),
+        notes: String::new(),
     })
 }
 

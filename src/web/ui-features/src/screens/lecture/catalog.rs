@@ -6,7 +6,7 @@ use super::texts::Texts;
 use crate::{i18n::FeatureStrings as _, presentation, screens::my_work::archive::Item};
 use lesson::lecture::{LECTURES, Lecture};
 use ui_base::{
-    components::{ListRow, Target},
+    components::{Button, ListRow, Size, Target},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
     platform::{
@@ -15,6 +15,9 @@ use ui_base::{
     },
 };
 use ui_host::host::Host;
+
+/// A lecture with one empty slide.
+const NEW_LECTURE: &str = "1_text.2._end";
 
 const SEARCH_TERMS: [&str; 10] = [
     "lecture",
@@ -83,6 +86,17 @@ pub(in crate::screens) fn render_lecture_list(host: &Host, words: &Strings) -> H
         .into_iter()
         .filter_map(|(name, _)| row(name, name, None));
     html! { <ul class="list catalog__lectures" aria-label={words.lecture().lectures}>{ for own.chain(built_in) }</ul> }
+}
+
+pub(in crate::screens) fn render_new_lecture_button(host: &Host, words: &Strings) -> Html {
+    let plan = Route::current()
+        .without_presentation()
+        .with_screen(Mode::Learn, &Screen::Plan(NEW_LECTURE.to_owned()));
+    html! {
+        <Button size={Size::Small} icon={Glyph::Plus} target={Target::Route(plan.to_string())} onclick={open_handler(host, plan.clone())}>
+            { words.my_work().new_lecture }
+        </Button>
+    }
 }
 
 pub(in crate::screens) fn first_lecture_callback(host: &Host) -> Callback<()> {

@@ -6,6 +6,7 @@
 mod additions;
 mod autolink;
 mod catalog;
+mod demonstration;
 mod markdown;
 mod notes;
 mod opening;
@@ -26,7 +27,10 @@ use crate::{
     presentation::{self, Direction},
     tab::Tab,
 };
-pub(super) use catalog::{first_lecture_callback, is_search_for_lectures, render_lecture_list};
+pub(super) use catalog::{
+    first_lecture_callback, is_search_for_lectures, render_lecture_list, render_new_lecture_button,
+};
+pub use demonstration::{is_at_demonstration_start, is_at_end_of_lecture};
 use lesson::lecture::{Content, Lecture, OwnPart};
 pub(super) use opening::prepare_part;
 pub(super) use own_parts::{import_from_url, items_in_lectures, with_moved_items};
@@ -202,7 +206,7 @@ pub fn press_clicker(host: &Host, direction: Direction) -> bool {
         return true;
     }
     if place.screen().is_same_page(&Route::current().screen()) {
-        if !press() {
+        if !demonstration::press(host, &place, direction) && !press() {
             place.leave(host, direction);
         }
     } else if direction == Direction::Forward || !press() {

@@ -125,7 +125,10 @@ pub(super) fn render_notes(lecture: &Lecture, texts: &Texts, words: &Strings) ->
             <h2>{ words.lecture().notes }</h2>
             <p>{ words.teaching().clicker_help }{ " " }{ words.lecture().improvise }</p>
             { for lecture.parts.iter().enumerate().map(|(index, part)| html! {
-                <><h3><small>{ time_span(lecture, index) }</small>{ texts.title(&part.content, words) }</h3>{ render_part(&part.content, texts, words) }</>
+                <><h3><small>{ time_span(lecture, index) }</small>{ texts.title(&part.content, words) }</h3>
+                    if !part.notes.is_empty() { <p class="notes-own">{ &part.notes }</p> }
+                    { render_part(&part.content, texts, words) }
+                </>
             }) }
         </div>
     }

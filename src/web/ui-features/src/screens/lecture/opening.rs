@@ -2,7 +2,7 @@
 
 use wasm_bindgen_futures::spawn_local;
 
-use super::{Place, take_arrival};
+use super::{Place, demonstration, take_arrival};
 use crate::{
     homework::version::LessonVersion,
     presentation::Direction,
@@ -11,7 +11,6 @@ use crate::{
         navigation::{Prepared, load_failed},
         player, puzzle,
     },
-    tab::Tab,
 };
 use lesson::{Lesson, lecture::Content};
 use session::{
@@ -19,7 +18,7 @@ use session::{
     play::{self, LessonSource},
 };
 use ui_base::platform::{route::Screen, storage::Key};
-use ui_host::host::{Host, links};
+use ui_host::host::Host;
 
 /// Marks a session that the next part may replace. Otherwise, each reload would replay the whole lecture.
 const DISPOSABLE_KEY: &str = "lecture";
@@ -99,7 +98,7 @@ pub(super) fn open_own_part(host: &Host, place: Place, text: String, arrival: Op
     let (host, opening) = (host.clone(), host.begin_opening());
     spawn_local(async move {
         let is_open = match place.screen() {
-            Screen::Playground => open_demo(&host, &text, opening).await,
+            Screen::Playground => demonstration::open(&host, &text, arrival, opening).await,
             Screen::Custom => open_exercise(&host, &text, arrival, opening).await,
             _ => {
                 Key::CustomPuzzle.set(&text);
@@ -114,14 +113,6 @@ pub(super) fn open_own_part(host: &Host, place: Place, text: String, arrival: Op
             host.set_screen_error(Some(load_failed()));
         }
     });
-}
-
-async fn open_demo(host: &Host, script: &str, opening: u32) -> Option<()> {
-    let session = links::replay_in_background(host, script).await?;
-    host.is_current_opening(opening).then(|| {
-        Tab::Playground.select(host);
-        host.open_prepared_cluster(session);
-    })
 }
 
 async fn open_exercise(

@@ -171,7 +171,12 @@ impl PlanView<'_> {
             url_value,
             ..
         } = self.props;
-        let (strings, Part { minutes, content }) = (words.lecture(), &lecture.parts[index]);
+        let (
+            strings,
+            Part {
+                minutes, content, ..
+            },
+        ) = (words.lecture(), &lecture.parts[index]);
         let title = self.texts.title(content, words);
         let button = |action: &'static str,
                       label: &'static str,
@@ -242,6 +247,7 @@ impl PlanView<'_> {
                         }
                     }
                     { self.render_step_range(index) }
+                    { self.render_own_notes(index) }
                 </div>
                 <label class="inline text-caption"><Field><input type="number" min="0" max={MAX_MINUTES.to_string()} value={minutes.to_string()} onchange={set_minutes} /></Field>{ strings.minutes }</label>
                 { move_button("up", strings.move_up, "↑", index.wrapping_sub(1)) }
@@ -281,6 +287,24 @@ impl PlanView<'_> {
                 <Notice tone={Tone::Caution}><div class="stack"><p>{ words.lecture().other_version }</p>{ button }</div></Notice>
             }
         })
+    }
+
+    fn render_own_notes(&self, index: usize) -> Html {
+        let (strings, notes) = (
+            self.props.words.lecture(),
+            &self.props.lecture.parts[index].notes,
+        );
+        let oninput = self.edit(move |parts, event: InputEvent| {
+            let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+            parts[index].notes = text.chars().take(MAX_TEXT_CHARS).collect();
+        });
+        // It starts closed, because leaving the presentation shows the plan on the projector.
+        html! {
+            <details class="plan__notes"><summary>{ if notes.is_empty() { strings.add_notes } else { strings.own_notes } }</summary><Field>
+                <textarea rows="3" aria-label={format!("{} {}", strings.own_notes, index + 1)}
+                    placeholder={strings.own_notes_help} maxlength={MAX_TEXT_CHARS.to_string()} value={notes.clone()} {oninput} />
+            </Field></details>
+        }
     }
 
     fn render_demo_name(&self, item: Item) -> Html {

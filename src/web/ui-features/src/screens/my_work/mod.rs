@@ -12,9 +12,7 @@ use yew::prelude::*;
 use super::{
     editor, files,
     frame::{Context, Frame},
-    lecture,
-    navigation::{self, link_to},
-    puzzle,
+    lecture, navigation, puzzle,
     saved_progress::SavedProgress,
 };
 use crate::i18n::FeatureStrings as _;
@@ -35,9 +33,6 @@ use ui_base::{
 use ui_host::host::Host;
 
 const RENAME_FIELD_ID: &str = "work-title";
-
-/// A lecture with one empty slide.
-const NEW_LECTURE: &str = "1_text.2._end";
 
 /// What the user did last. It is shown until the next action.
 enum Change {
@@ -195,10 +190,7 @@ impl View<'_> {
             WorkKind::Draft => html! {
                 <Button size={Size::Small} icon={Glyph::Plus} onclick={move |_| editor::open_template(&host)}>{ words.my_work().new_exercise }</Button>
             },
-            WorkKind::Lecture => {
-                let (target, onclick) = link_to(&host, Screen::Plan(NEW_LECTURE.to_owned()));
-                html! { <Button size={Size::Small} icon={Glyph::Plus} {target} {onclick}>{ words.my_work().new_lecture }</Button> }
-            }
+            WorkKind::Lecture => super::lecture::render_new_lecture_button(&host, words),
             WorkKind::Program | WorkKind::Cluster => Html::default(),
         };
         html! {

@@ -13,7 +13,11 @@ use ui_base::{
     i18n::Strings,
     platform::{announce::Announcement, browser},
 };
-use ui_features::{i18n::FeatureStrings as _, presentation};
+use ui_features::{
+    i18n::FeatureStrings as _,
+    presentation,
+    screens::lecture::{is_at_demonstration_start, is_at_end_of_lecture},
+};
 use ui_host::{
     PanelProps,
     host::{Host, Session, use_host_value},
@@ -31,6 +35,11 @@ fn describe_present(host: &Host, words: &Strings) -> String {
     let event = host
         .screen_error()
         .or_else(|| describe_undo(host, words))
+        .or_else(|| is_at_end_of_lecture(host).then(|| words.lecture().end.to_owned()))
+        .or_else(|| {
+            host.has_returned_to_demonstration()
+                .then(|| words.lecture().demo_returned.to_owned())
+        })
         .or_else(|| has_started_over().then(|| words.scenes().started_over.to_owned()));
     let watchers = host.read(Session::watchers);
     let future_watch = watchers
@@ -63,6 +72,7 @@ pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
     let (is_workbench, is_guided) = use_host_value(host, |host| {
         (!host.is_learn_view(), host.read(Session::is_guided))
     });
+    let is_demo_start = use_host_value(host, is_at_demonstration_start);
     let usage = if is_workbench || is_guided {
         Usage::Workbench
     } else {
@@ -77,6 +87,9 @@ pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
     let introduction = scene.zip(host.last_setup_time()).map(|([title, task], time)| {
         let text = html! { <div data-testid="scene-task"><b>{ title }</b><p>{ render_prose(task) }</p></div> };
         (time + SCENE_SETTLE_TIME, text)
+    });
+    let introduction = introduction.or_else(|| {
+        is_demo_start.then(|| (Micros::ZERO, html! { <div data-testid="demonstration-start">{ words.lecture().demo_start }</div> }))
     });
     let start_over = scenes::reset_handler(host, None);
     let toggle_editor = {
