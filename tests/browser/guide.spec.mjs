@@ -18,9 +18,9 @@ test("guide: a lesson's time label shows the time that a task skips", async ({ b
   const student = await Student.open(browser, appUrl, { query: "&lesson=core-keys&step=4", viewport: LAPTOP });
   await student.atStep(4);
   const label = student.byTestId("time-label");
-  await expect(label).toHaveText("Paused at 0:02");
+  await expect(label).toHaveText("Time waits at 0:02");
   await student.button("Skip 5 s").click();
-  await expect(label).toHaveText("Paused at 0:07");
+  await expect(label).toHaveText("Time waits at 0:07");
   await student.leave();
 });
 
@@ -67,5 +67,31 @@ test("guide: one more Enter at the start of a task shows no hint", async ({ brow
   await student.atStep(4);
   await expect(student.mainButton()).toHaveText("Hint 1/2");
   await expect(student.mainButton()).not.toBeFocused();
+  await student.leave();
+});
+
+test("guide: on a phone, a task keeps its buttons in place and shows four lines of output", async ({
+  browser,
+  appUrl,
+}) => {
+  const viewport = { width: 390, height: 664 };
+  const student = await Student.open(browser, appUrl, { query: "&lesson=core-leases&step=4", viewport });
+  await student.atStep(4);
+  const places = () =>
+    student.page
+      .locator(".guide__tools button, .guide__main button")
+      .evaluateAll((all) => all.map((it) => it.getBoundingClientRect()).map(({ x, y }) => [x, y].map(Math.round)));
+  const before = await places();
+  for (const line of ["lease grant 3", "put api/addr host2 --lease=$LEASE", "put api/load 7 --lease=$LEASE"]) {
+    await student.exec(line);
+  }
+  await student.page.locator(".task-skip[data-urged]").waitFor();
+  expect(await places()).toEqual(before);
+  const row = await student.page.locator(".row[data-kind=out]").last().boundingBox();
+  expect((await student.page.locator(".terminal > .shell").boundingBox()).height).toBeGreaterThanOrEqual(
+    4 * row.height,
+  );
+  await student.button("Back").click();
+  await student.atStep(3);
   await student.leave();
 });

@@ -96,7 +96,7 @@ fn step_that_only_asks_is_not_skipped_and_keeps_its_explanation_until_it_is_answ
 }
 
 #[test]
-fn skip_becomes_the_main_button_once_a_task_needs_time() {
+fn skip_stands_out_in_its_place_once_a_task_needs_time() {
     let elections: &[&str] = &[
         "sim kill infra2",
         "put a 1",
@@ -110,7 +110,7 @@ fn skip_becomes_the_main_button_once_a_task_needs_time() {
     ];
     for (name, commands, skip) in [
         ("core-elections", elections, "Skip 5 s"),
-        ("core-leases", leases, "Skip to the expiry"),
+        ("core-leases", leases, "Skip to expiry"),
     ] {
         let user = User::open(Mode::Learn);
         user.open_lesson(&lesson_text(name), 3);
@@ -118,10 +118,12 @@ fn skip_becomes_the_main_button_once_a_task_needs_time() {
             assert_eq!(user.text_of("player-button"), "Hint 1/2", "{command}");
             user.enter(command);
         }
-        assert_eq!(user.text_of("player-button"), skip, "{name}");
-        let hint = user.screen().first(".task-buttons").first("button");
-        assert_eq!(hint.text(), "Hint 1/2");
-        assert!(!hint.is_disabled());
+        assert_eq!(user.text_of("player-button"), "Hint 1/2", "{name}");
+        assert_eq!(
+            user.screen().first(r#"[data-urged="true"]"#).text(),
+            skip,
+            "{name}"
+        );
 
         user.run_line("sleep 5");
         user.wait_for_clock_to_stop();

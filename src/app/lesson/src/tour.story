@@ -100,8 +100,8 @@ $ [web server] etcdctl lease grant 10
 stage
 title en Attach two keys
 title zh 关联两个 key
-say en The bar on the right is the lease, called $LETTER for short. It is paused while you read. Unlike a TTL in Redis, one lease can hold many keys.
-say zh 右边的横条就是租约，图中简称 $LETTER。你阅读时，倒计时是暂停的。与 Redis 的 TTL 不同，一个租约可以关联多个 key。
+say en The bar on the right is the lease, called $LETTER for short. It waits while you read. Unlike a TTL in Redis, one lease can hold many keys.
+say zh 右边的横条就是租约，图中简称 $LETTER。你阅读时，倒计时会等你。与 Redis 的 TTL 不同，一个租约可以关联多个 key。
 while lease-left 9
 pace fast
 $ [web server] etcdctl put web/addr 10.0.0.1 --lease=$LEASE

@@ -211,8 +211,8 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
     };
     html! {
         <>
-            <button type="button" class="button button--quiet button--small assign" popovertarget={DIALOG_ID} title={strings.assign} aria-label={strings.assign} onclick={choose.reform(|_| LinkOptions::default())}>
-                { strings.assign_short }
+            <button type="button" class="button button--quiet button--small assign" popovertarget={DIALOG_ID} onclick={choose.reform(|_| LinkOptions::default())}>
+                { strings.assign }
             </button>
             <Dialog id={DIALOG_ID} title={strings.assign} words={props.words}>
                 <p>{ strings.assign_about }</p>

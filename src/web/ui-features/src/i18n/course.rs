@@ -39,7 +39,7 @@ ui_base::texts! {
     undo: &'static str = "Undo", "撤销";
     start_over: &'static str = "Start over", "重来";
     skip: &'static str = "Skip 5 s", "快进 5 秒";
-    skip_to_expiry: &'static str = "Skip to the expiry", "跳到租约到期";
+    skip_to_expiry: &'static str = "Skip to expiry", "跳到到期";
     run_program: &'static str = "Run program", "运行程序";
     solved: &'static str = "Solved!", "做对了！";
     solution_ran: &'static str = "That is one solution.", "这是参考答案的结果。";

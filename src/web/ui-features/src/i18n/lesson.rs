@@ -90,6 +90,7 @@ ui_base::texts! {
 
     /// Shown after the user has answered a question, before the commands run.
     try_it: &'static str = "Now run this step to find out.", "现在运行这一步，看看结果。";
+    ran_without_guess: &'static str = "The step has started, so guessing is closed. The answer comes at its end.", "这一步已经开始，不能再选了。答案会在这一步结束时揭晓。";
 
     /// Feedback on a quiz question whose answer doesn't depend on running a command: first for a
     /// wrong answer, then for a right one.

@@ -13,7 +13,6 @@ ui_base::texts! {
     collect: &'static str = "Grade book", "成绩册";
 
     assign: &'static str = "Assign as homework", "布置为作业";
-    assign_short: &'static str = "Assign", "布置";
     assign_about: &'static str =
         "Send this link to your students. Each of them does the work, and sends you a file or a link. \
          Open those in the grade book, under “Teaching a class”.",

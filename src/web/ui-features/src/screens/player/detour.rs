@@ -78,7 +78,17 @@ pub(super) fn render_note(props: &Props) -> Html {
         );
     }
     if progress.can_restore_improvisation {
-        return html! { <Button key="restore" size={Size::Small} onclick={props.on_click(LessonAction::RestoreImprovisation)}>{ props.words.lecture().restore }</Button> };
+        let strings = props.words.lecture();
+        return guide::render_note(
+            "undone",
+            "undone-what-if",
+            html! {
+                <>
+                    { strings.undid_what_if }{ " " }<Announcement text={strings.undid_what_if} />
+                    <Button size={Size::Small} onclick={props.on_click(LessonAction::RestoreImprovisation)}>{ strings.restore }</Button>
+                </>
+            },
+        );
     }
     if progress.is_exploring {
         return guide::render_note(
@@ -100,7 +110,7 @@ pub(super) fn render_note(props: &Props) -> Html {
         ),
         // A countdown that stands still needs an explanation, also where the time label has no room.
         None if progress.lease.is_some() && !props.lesson.flows => {
-            html! { <p key="paused" class="guide__paused text-caption">{ strings.paused }</p> }
+            html! { <p key="paused" class="guide__paused text-caption" data-busy={progress.is_busy.to_string()}>{ strings.paused }</p> }
         }
         None => Html::default(),
     }

@@ -78,8 +78,9 @@ struct LessonState {
     pending_focus: Option<Focus>,
     /// The finished step whose explanation was last scrolled into view.
     revealed_step: Option<usize>,
-    /// The step that was last rendered, whether any of its commands had run, and whether it was finished.
-    rendered_step: Option<(usize, bool, bool)>,
+    /// The step that was last rendered, whether any of its commands had run, whether it was finished, and whether
+    /// a note stood above its buttons.
+    rendered_step: Option<(usize, bool, bool, bool)>,
 }
 
 /// The active session's lesson, if it has one.
@@ -267,15 +268,19 @@ fn use_saved_results(controller: &LessonController) {
 fn scroll_page(controller: &LessonController) {
     let mut state = controller.state.borrow_mut();
     let progress = state.progress.latest();
-    let now @ (step, has_run, is_finished) = (
+    let now @ (step, has_run, is_finished, has_note) = (
         progress.current_step,
         progress.has_run_any_command(),
         progress.is_finished(),
+        progress
+            .task
+            .as_ref()
+            .is_some_and(|task| task.feedback.is_some()),
     );
     let before = state.rendered_step.replace(now);
     if before != Some(now) {
         let is_same_step = before.is_some_and(|(before, ..)| before == step);
-        browser::scroll_page_to_edge(is_same_step && (has_run || is_finished));
+        browser::scroll_page_to_edge(is_same_step && (has_run || is_finished || has_note));
     }
 }
 

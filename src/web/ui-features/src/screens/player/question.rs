@@ -35,6 +35,9 @@ pub(super) fn render_question(props: &Props, question: &Question, reveals: bool)
         (true, Some(guess)) => (Some(0), strings.quiz_feedback[usize::from(guess == 0)]),
         (true, None) if reveals && props.is_presenting => (Some(0), ""),
         (false, Some(_)) if !has_started => (None, strings.try_it),
+        (false, None) if has_started && !reveals && !props.is_presenting => {
+            (None, strings.ran_without_guess)
+        }
         _ => (answer, ""),
     };
     html! {

@@ -8,7 +8,7 @@ use super::{
     view::Props,
 };
 use crate::{
-    guide::{Foot, Top},
+    guide::{Foot, Top, render_tool},
     i18n::FeatureStrings as _,
     screens::{challenge, figure_index},
     time_label::TimeLabel,
@@ -67,6 +67,7 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
                 { foot.lead }
             </>
         },
+        tools: html! { <>if !props.is_presenting { { render_back_button(props) } }{ foot.tools }</> },
         time: html! { <TimeLabel host={props.host.0.clone()} words={props.words} /> },
         ..foot
     };
@@ -96,6 +97,15 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
             { foot.render() }
         </>
     }
+}
+
+fn render_back_button(props: &Props) -> Html {
+    let (previous, label) = (
+        props.seen.current_step.checked_sub(1),
+        props.words.learn().back,
+    );
+    let onclick = previous.map(|step| props.on_click(LessonAction::GoToStep(step)));
+    html! { <span class="player-back">{ render_tool(label, onclick) }</span> }
 }
 
 /// Renders the bar above a step: a button back to the catalog, the lesson's title, and a button for

@@ -73,7 +73,11 @@ pub(super) fn render_goals_and_hints(props: &Props, lesson: &Lesson, step: &Step
             .seen
             .task
             .as_ref()
-            .is_some_and(|status| status.goals[index] && !status.is_broken);
+            // A list that is all ticked would contradict the feedback on a spoiled attempt.
+            .is_some_and(|status| {
+                status.goals[index]
+                    && !(status.is_broken && status.goals.iter().all(|is_met| *is_met))
+            });
         render_goal(text(goal), is_met, props.words)
     };
     let hints = step.hints.iter().take(props.hints);
@@ -151,8 +155,6 @@ pub(super) fn task_foot(props: &Props, step: &Step) -> Option<(Foot, GuideContro
         .program
         .as_ref()
         .and_then(|name| step.lines.iter().rfind(|line| line.runs_program(name)));
-    // Skipping and the help swap places while the task needs time.
-    let skips_first = props.needs_time && !shows_solution && run_program.is_none();
     let (label, action) = run_program.map_or_else(
         || skip_button(props),
         |line| {
@@ -177,19 +179,19 @@ pub(super) fn task_foot(props: &Props, step: &Step) -> Option<(Foot, GuideContro
             }
         </>
     };
+    // Each button keeps its place. Skipping only stands out while the task needs time.
+    let is_urged = props.needs_time && !shows_solution && run_program.is_none();
     let tools = html! {
         <span class="task-buttons">
-            if !skips_first {
-                { button(label, !props.seen.is_busy && !status.is_broken, action) }
-            } else if let Some(label) = help_label(props, step) {
-                { button(&label, true, LessonAction::ShowHint) }
-            }
-            if !status.is_broken || shows_solution { { button(strings.undo, status.has_moves, LessonAction::UndoMove) } }
+            { button(strings.undo, status.has_moves, LessonAction::UndoMove) }
             { button(strings.start_over, status.has_moves, LessonAction::RetryStep) }
+            <span class="task-skip" data-urged={is_urged.then_some("true")}>{ button(label, !props.seen.is_busy && !status.is_broken, action.clone()) }</span>
         </span>
     };
-    let (main, controls) =
-        render_main_button(props, step, &status, skips_first).unwrap_or_default();
+    let (main, mut controls) = render_main_button(props, step, &status).unwrap_or_default();
+    if is_urged {
+        controls.on_next_slide = Some(props.callback(action));
+    }
     let foot = Foot {
         lead,
         main,
@@ -218,7 +220,6 @@ fn render_main_button(
     props: &Props,
     step: &Step,
     status: &TaskStatus,
-    skips_first: bool,
 ) -> Option<(Html, GuideControls)> {
     let (words, progress) = (props.words, &props.seen);
     let shows_solution = props.hints > step.hints.len();
@@ -247,10 +248,6 @@ fn render_main_button(
             (words.course().undo, Glyph::Replay, LessonAction::UndoMove)
         }
         _ if shows_solution => (words.player().resume, Glyph::Play, LessonAction::Continue),
-        _ if skips_first => {
-            let (label, action) = skip_button(props);
-            (label, Glyph::FastForward, action)
-        }
         _ => (help.as_deref()?, Glyph::Hint, LessonAction::ShowHint),
     };
     let purpose = match action {
