@@ -8,6 +8,7 @@ mod command;
 pub mod facts;
 pub mod forecast;
 pub mod preview;
+pub mod rehearsal;
 pub mod scene;
 pub mod transaction;
 pub mod upcoming;

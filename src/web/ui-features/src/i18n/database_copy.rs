@@ -8,6 +8,13 @@ ui_base::texts! {
         "This is a copy of your database. Changes here do not affect the original cluster.",
         "这是数据库的副本：这里的操作不会影响原来的集群。";
 
+    rehearsal: &'static str = "Cleanup rehearsal", "清理演练";
+    size: fn(&str) -> String = |size| format!("Database: {size}"), |size| format!("数据库：{size}");
+    history: fn(u64) -> String = |count| format!("Revisions of history: {count}"), |count| format!("历史 revision：{count} 个");
+    alarm_states: [&'static str; 2] = ["no NOSPACE alarm", "NOSPACE: puts fail"], ["没有 NOSPACE 告警", "NOSPACE：无法写入"];
+    size_before: fn(&str) -> String = |size| format!("(snapshot: {size})"), |size| format!("（快照：{size}）");
+    cleanup_steps: [&'static str; 3] = ["Compact", "Defragment", "Disarm the alarm"], ["压缩", "整理碎片", "解除告警"];
+
     viewer_load_failed: &'static str =
         "Couldn't load the snapshot viewer. Check your connection and open the file again.",
         "无法加载快照查看器。请检查网络，然后重新打开文件。";

@@ -297,9 +297,9 @@ fn Findings(props: &FindingsProps) -> Html {
             <div class="beside-each-other">
                 { render_cleanup_advice(report, language) }
                 <div>
-                    { render_file_details(report, language) }
                     <RehearseButton {language} desk={client.clone()} name={props.name.clone()}
                         report={props.report.clone()} {looked_at} />
+                    { render_file_details(report, language) }
                     { render_copy_report_button(text::format_report(&props.name, report, language.speech()), language) }
                 </div>
             </div>

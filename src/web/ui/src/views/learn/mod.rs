@@ -7,6 +7,7 @@ pub(super) mod go_editor;
 mod playground;
 mod playground_layout;
 mod preview;
+mod rehearsal;
 mod saved_layout;
 mod scenes;
 mod tour;
