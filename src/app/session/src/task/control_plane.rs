@@ -96,6 +96,13 @@ impl BackupPlan {
             ("SNAPSHOT", self.old_snapshot),
             ("NEW_DATA_DIR", RESTORED_DATA_DIR),
         ];
+        let kind = self
+            .object
+            .0
+            .split(' ')
+            .next()
+            .unwrap_or_default()
+            .to_lowercase();
         vec![
             EXPORT_CERTIFICATES.to_owned(),
             format!("etcdctl snapshot save {}", self.new_snapshot),
@@ -104,10 +111,7 @@ impl BackupPlan {
                 "sed -i 's#path: /var/lib/etcd$#path: {RESTORED_DATA_DIR}#' {MANIFEST_DIRECTORY}/etcd.yaml"
             ),
             "sleep 30".to_owned(),
-            format!(
-                "kubectl get {} -n shop",
-                self.object.0.replace('`', "").to_lowercase()
-            ),
+            format!("kubectl get {kind}s -A"),
         ]
     }
 

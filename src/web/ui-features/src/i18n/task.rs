@@ -100,6 +100,9 @@ ui_base::texts! {
 
     /// Heads the commands that solve the challenge.
     solution: &'static str = "Example solution", "参考解法";
+    exam_shortcut: &'static str =
+        "This is the exam's short route, for one control plane node. For production, follow the lesson's last step.",
+        "这是考试用的简便做法，只适用于单个控制平面节点。生产环境请按课程的最后一步操作。";
 
     leave: &'static str = "Leave the challenge", "退出挑战";
 }

@@ -105,8 +105,7 @@ pub(super) fn ChallengeScreen(context: &Context) -> Html {
     };
     let frame = Frame {
         title: view.words.catalog().challenges,
-        // A manifest needs the room more than a picture of one member.
-        has_cluster: task.kind != TaskKind::Backup,
+        has_cluster: true,
         ..Frame::default()
     };
     frame.render(context, html! {
@@ -289,6 +288,7 @@ fn render_result_actions(view: &Challenge<'_>, task: Task) -> Html {
             if view.attempt.gave_up || view.attempt.result.as_ref().is_some_and(|verdict| verdict.solved) {
                 <details open={view.attempt.gave_up}>
                     <summary>{ strings.solution }</summary>
+                    if task.kind == TaskKind::Backup { <p class="text-caption">{ strings.exam_shortcut }</p> }
                     <pre lang="en">{ task.solution().join("\n") }</pre>
                 </details>
             } else {

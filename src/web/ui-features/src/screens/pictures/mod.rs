@@ -154,6 +154,14 @@ pub(super) fn Pictures(props: &Props) -> Html {
             arrangement::arrange_pictures(lesson, step, props.seen.is_finished()),
             arrangement::terminal_size(lesson),
         ),
+        // A manifest needs the room more than a picture of one member does.
+        _ if props
+            .pane
+            .host
+            .read(|session| session.world().config().kubeadm) =>
+        {
+            (Vec::new(), "true")
+        }
         _ => (vec![Picture::Cluster], "true"),
     };
     let is_about_output = named.first() == Some(&Picture::Terminal);
