@@ -62,7 +62,7 @@ ui_base::texts! {
     time_out: &'static str = "Force election timeout", "触发选举超时";
 
     /// The menu item that simulates a power failure.
-    power: &'static str = "Cut power", "断电";
+    power: &'static str = "Power off", "断电";
 
     /// Why a menu item is disabled: the member is the leader.
     already_leader: &'static str = "already leader", "已是 Leader";

@@ -8,8 +8,8 @@ ui_base::texts! {
     wait: &'static str = "Wait 16 s", "等待 16 秒";
     /// The fault and the repair of each `MoveKind` from `Step` to `Elect`.
     verbs: [[&'static str; 2]; 8] =
-        [["Step", ""], ["Pause", "Resume"], ["Cut", "Heal"], ["Isolate", "Rejoin"], ["Crash", "Restart"], ["Freeze", "Thaw"], ["Write to", ""], ["Nominate", ""]],
-        [["单步", ""], ["暂停", "继续"], ["剪断", "接通"], ["隔离", "解除隔离"], ["断电", "重启"], ["冻结", "解冻"], ["写入", ""], ["提名", ""]];
+        [["Step", ""], ["Pause", "Resume"], ["Cut", "Heal"], ["Isolate", "Heal"], ["Power off", "Restart"], ["Freeze", "Thaw"], ["Write to", ""], ["Nominate", ""]],
+        [["单步", ""], ["暂停", "继续"], ["切断", "恢复"], ["隔离", "恢复"], ["断电", "重启"], ["冻结", "解冻"], ["写入", ""], ["提名", ""]];
 }
 
 impl Moves {

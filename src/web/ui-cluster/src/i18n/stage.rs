@@ -188,19 +188,19 @@ ui_base::texts! {
     kill: &'static str = "Kill", "杀掉进程";
 
     /// The menu item that restarts the member.
-    restart: &'static str = "Restart", "重新启动";
+    restart: &'static str = "Restart", "重启";
 
     /// The menu item that suspends the member's process.
-    freeze: &'static str = "Freeze process", "冻结进程";
+    freeze: &'static str = "Freeze", "冻结";
 
     /// The menu item that resumes a frozen member.
-    thaw: &'static str = "Thaw process", "解冻进程";
+    thaw: &'static str = "Thaw", "解冻";
 
     /// The menu item that cuts the member's links to all its peers.
-    isolate: &'static str = "Isolate from peers", "与其他成员隔离";
+    isolate: &'static str = "Isolate", "隔离";
 
     /// The menu item that heals the member's links.
-    heal: &'static str = "Heal links", "恢复链路";
+    heal: &'static str = "Heal its links", "恢复它的链路";
 
     connect_here: &'static str = "Connect here in a new shell", "在新终端中连接它";
 

@@ -57,11 +57,6 @@ ui_base::texts! {
     /// Accessible name of the list of a program's running instances.
     instances: &'static str = "Running", "正在运行";
 
-    /// Shown after a Go program is pasted into the terminal. Takes the file name.
-    pasted: fn(&str) -> String =
-        |name| format!("Opened the Go program in the editor as {name}. Click Run to start it."),
-        |name| format!("粘贴的 Go 程序已在编辑器中打开，文件名为 {name}。点击“运行”即可执行。");
-
     /// Topic of an example program. Takes its file name.
     topic: fn(&str) -> &'static str =
         |name| example_topic(name).0,
@@ -109,7 +104,7 @@ ui_base::texts! {
         "Suspend the program, like a long GC pause. The cluster keeps running.",
         "挂起程序，模拟一次长时间的 GC 停顿；集群照常运行";
 
-    thaw: &'static str = "Unfreeze", "解冻";
+    thaw: &'static str = "Thaw", "解冻";
 
     thaw_help: &'static str =
         "Resume the program. Timers that expired during the freeze fire immediately.",
