@@ -49,7 +49,7 @@ pub enum SidePanel {
 pub struct Layout {
     /// The open tab of the details, which take the store's place.
     pub tab: Option<InspectorTab>,
-    /// The user's choice. Without one, the logs are shown where there is room for them.
+    /// The user's choice. Without one, the logs are shown with the messages, and while presenting.
     pub side: Option<SidePanel>,
     /// Whether the cluster shows every message and timer, and the logs every entry.
     pub shows_messages: bool,

@@ -1,7 +1,7 @@
 //! Indents a JSON value for reading, without changing or reordering its tokens.
 
 /// An object or array whose compact form is no longer than this stays on one line.
-const INLINE_BYTES_MAX: usize = 28;
+const INLINE_BYTES_MAX: usize = 32;
 /// Deeper nesting is not indented further, so that the text grows linearly.
 const DEPTH_MAX: usize = 12;
 

@@ -94,13 +94,17 @@ impl EventAxis {
     /// has no response.
     fn render_bar(&self, operation: &Operation, title: String) -> Html {
         let (from, end) = (self.position(operation.asked), self.0.len());
-        let to = operation.answered.map_or(end, |at| self.position(at));
+        // A request that timed out may still take effect later.
+        let is_unknown =
+            matches!(&operation.answer, Some(Err(error)) if error.code().is_outcome_unknown());
+        let answered = operation.answered.filter(|_| !is_unknown);
+        let to = answered.map_or(end, |at| self.position(at));
         html! {
             <svg role="img" viewBox={format!("0 0 {end} 1")}
                 preserveAspectRatio="none">
                 <title>{ title }</title>
                 <rect x={from.to_string()} y="0" width={(to - from).max(1).to_string()} height="1"
-                    data-open={operation.answered.is_none().to_string()} />
+                    data-open={answered.is_none().to_string()} />
             </svg>
         }
     }

@@ -69,6 +69,12 @@ fn job_label(job: &Job, name: &str, is_narrow: bool, words: &Strings) -> ClientL
         is_stalled: job.is_stalled,
         color: match job.kind {
             JobKind::Watching { .. } => Some("watch"),
+            JobKind::Lock {
+                is_waiting: true, ..
+            }
+            | JobKind::Election {
+                is_waiting: true, ..
+            } => Some("waiting"),
             JobKind::Renewing { .. } | JobKind::Lock { .. } | JobKind::Election { .. } => {
                 Some("lease")
             }

@@ -13,7 +13,7 @@ use crate::diagram::{
     member::{render_member_body, render_menu_mark, render_term},
     overlay::{Overlay, StageAction},
 };
-use crate::i18n::ClusterStrings as _;
+use crate::{i18n::ClusterStrings as _, log::FIRST_LEADER_TERM};
 use lesson::{Target, puzzle::Move};
 use session::view::{DroppedEntry, EntryAction, LogEntry, Member, Power, RequestOutcome};
 use sim::Delay;
@@ -70,6 +70,16 @@ fn press_with_keys(on_press: Callback<()>) -> Callback<KeyboardEvent> {
 }
 
 impl ClusterRenderer<'_> {
+    /// A term means nothing to a newcomer until there has been an election to see.
+    fn shows_terms(&self) -> bool {
+        browser::is_presenting()
+            || self
+                .cluster
+                .members
+                .iter()
+                .any(|member| member.term.0 > FIRST_LEADER_TERM)
+    }
+
     pub(super) fn moves(&self) -> Option<&[Move]> {
         self.staging?.moves.as_deref()
     }
@@ -325,7 +335,7 @@ impl ClusterRenderer<'_> {
             is_isolated.then(|| svg::circle("learn-wall", at, (radius + 13.0).min(at.y - 1.0))),
         );
         parts.extend(render_member_body(layout, at, class, &member.name, role));
-        if self.is_playground {
+        if self.is_playground && self.shows_terms() {
             parts.push(render_term(
                 layout,
                 at,

@@ -164,7 +164,7 @@ fn use_arrangement(
         (0..count).any(|member| members::last_dropped_entry(&props.pane, member, false).is_some())
     };
     let has_second_row = match props.staging {
-        Some(_) => size.h > 300.0,
+        Some(_) => size.h > 300.0 || (size.h > 200.0 && has_dropped_entry()),
         None => {
             !props.shows_protocol
                 && (has_dropped_entry()

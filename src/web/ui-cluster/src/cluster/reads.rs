@@ -13,8 +13,12 @@ use session::{
 };
 use ui_base::{
     drawing::{
-        formatting::{elide_value, escape_key, shorten_key},
-        geometry::overview::{label_center, label_columns},
+        formatting::{elide_value, escape_key},
+        geometry::{
+            overview::{label_center, label_columns},
+            text::mono_width,
+        },
+        svg,
     },
     labels,
 };
@@ -67,39 +71,68 @@ impl ClusterRenderer<'_> {
         }
     }
 
-    /// Returns `None` for a member that is down, because it answers no read.
+    /// A member that is down answers no read, but no label at all would look like lost data.
+    fn render_disk_state(&self, member: usize) -> Option<Drawing> {
+        let disk = self.cluster.members[member].disk;
+        let choices = match () {
+            () if disk.wiped => [self.words.empty_disk; 2],
+            () if disk.damaged => [self.words.damaged_log; 2],
+            () => self.words.kept_on_disk,
+        };
+        let fits = |text: &&str| text.chars().count() <= label_columns(self.layout);
+        let text = choices.into_iter().find(fits)?;
+        let at = label_center(self.layout, member, 0, text)?;
+        Some((
+            svg::text("learn-disk middle", at, self.layout.font_size, text),
+            None,
+        ))
+    }
+
     pub(super) fn render_read(&self, member: usize) -> Option<Drawing> {
-        let key = self
-            .latest_key()
-            .filter(|_| self.cluster.members[member].power != Power::Down)?;
+        let key = self.latest_key()?;
+        if self.cluster.members[member].power == Power::Down {
+            return self.render_disk_state(member);
+        }
         let pair = self
             .pane
             .host
             .read(|session| Some(session.world().node(member)?.state().store.get(&key)))?;
         let columns = label_columns(self.layout);
-        let label = match pair {
-            Some(pair) => {
-                // The value matters most, so the key and the spaces give way first.
-                let value = elide_value(
-                    &pair.value,
-                    columns
-                        .saturating_sub(if columns > 14 { 8 } else { 3 })
-                        .max(2),
+        let name = escape_key(&key);
+        let last_segment = name
+            .rfind('/')
+            .filter(|slash| *slash > 0)
+            .map(|slash| format!("…{}", &name[slash..]));
+        let names = || std::iter::once(&name).chain(&last_segment);
+        // Nothing is cut in the middle, because that looks like damaged data.
+        let mut choices: Vec<String> = Vec::new();
+        if let Some(pair) = &pair {
+            let (value, revision) = (
+                elide_value(&pair.value, 2 * columns + 8),
+                format!("rev {}", pair.mod_revision),
+            );
+            if !value.is_empty() {
+                choices.extend(
+                    names()
+                        .flat_map(|name| [format!("{name} = {value}"), format!("{name}={value}")]),
                 );
-                let room = columns.saturating_sub(value.chars().count());
-                let sign = if room >= key.len().min(4) + 3 {
-                    " = "
-                } else {
-                    "="
-                };
-                let name = shorten_key(&key, room.saturating_sub(sign.len()).max(2));
-                (format!("{name}{sign}{value}"), labels::tint_class(&key))
+                choices.push(format!("= {value}"));
             }
-            None => (
-                (self.words.no_key)(&shorten_key(&key, columns.saturating_sub(5).max(2))),
-                "tint-none",
-            ),
-        };
+            choices.push(revision);
+        } else {
+            choices.extend(names().map(|name| (self.words.no_key)(name)));
+            choices.push((self.words.no_key)("key"));
+        }
+        let is_fitting =
+            |text: &String| mono_width(text, 1.0) <= mono_width("0", 1.0) * columns as f64 + 0.01;
+        let index = choices
+            .iter()
+            .position(is_fitting)
+            .unwrap_or(choices.len() - 1);
+        let label = (
+            choices.swap_remove(index),
+            pair.map_or("tint-none", |_| labels::tint_class(&key)),
+        );
         let at = label_center(self.layout, member, 0, &label.0)?;
         let (drawing, area) = self.render_boxed_label(label, at, true);
         let title = (self.words.local_read)(self.cluster.member_name(member), &escape_key(&key));
@@ -120,6 +153,7 @@ impl ClusterRenderer<'_> {
                 label_center(self.layout, member, 0, &label.0)?
                     .translated(0.0, self.layout.font_size + 5.0),
             )
+            .filter(|at| at.y + self.layout.font_size * 0.7 <= self.layout.size.h)
         })?;
         Some(self.render_boxed_label(label, at, false).0)
     }

@@ -17,6 +17,10 @@ ui_base::texts! {
     /// Label of the index axis.
     index: &'static str = "index", "索引";
 
+    /// The short label of a new leader's first entry.
+    elected: &'static str = "elected", "当选";
+    /// Takes the last index of a log that ends before the page.
+    ends_at: fn(u64) -> String = |index| format!("← ends at {index}"), |index| format!("← 止于 {index}");
     no_writes: &'static str = "Each write is copied into every member’s log.", "每次写入都会复制到每个成员的日志里。";
     raft_log: &'static str = "Raft log", "Raft 日志";
     numbered: fn(u64) -> String = |index| format!("entry {index}"), |index| format!("条目 {index}");

@@ -16,6 +16,8 @@ ui_base::texts! {
     stalled: fn(usize) -> String = |count| format!("{count} stalled"), |count| format!("滞留 {count} 条");
     slow_disk: &'static str = "slow disk", "磁盘慢";
     empty_disk: &'static str = "no data", "没有数据";
+    /// The long and the short label of a member that is down.
+    kept_on_disk: [&'static str; 2] = ["data is on disk", "on disk"], ["数据仍在磁盘上", "在磁盘上"];
     damaged_log: &'static str = "damaged WAL", "WAL 损坏";
     /// A network link's accessible name. Takes its two members and whether it is cut.
     link: fn(&str, &str, bool) -> String =
@@ -34,10 +36,10 @@ ui_base::texts! {
         |command| format!("未提交就被丢弃：{command}");
     /// The items of a member's menu, in order: kill, restart, freeze, thaw, isolate, heal.
     member_actions: [&'static str; 6] =
-        ["Kill", "Restart", "Freeze", "Unfreeze", "Cut its links", "Repair its links"],
-        ["杀掉进程", "重启", "冻结", "解冻", "切断它的链路", "修复它的链路"];
+        ["Kill", "Restart", "Freeze", "Thaw", "Isolate", "Heal its links"],
+        ["杀掉进程", "重启", "冻结", "解冻", "隔离", "恢复它的链路"];
     stop_client: &'static str = "Stop (Ctrl-C)", "停止（Ctrl-C）";
-    crash_client: &'static str = "Crash (kill -9)", "崩溃（kill -9）";
+    crash_client: &'static str = "Kill (kill -9)", "杀掉进程（kill -9）";
     /// The label of a member that does not have the key. Takes the key.
     no_key: fn(&str) -> String = |key| format!("no {key}"), |key| format!("没有 {key}");
     /// The tooltip of a member's label. Takes the member and the key.
@@ -45,7 +47,7 @@ ui_base::texts! {
         |member, key| format!("What {member} has applied, and returns for get {key} --consistency=s"),
         |member, key| format!("{member} 已应用的值，也就是 get {key} --consistency=s 在这里的结果");
     cut_link: &'static str = "Cut this link", "切断这条链路";
-    repair_link: &'static str = "Repair this link", "修复这条链路";
+    repair_link: &'static str = "Heal this link", "恢复这条链路";
     /// The connectivity status. Takes the number of voters that can reach each other, the total
     /// number of voters and the quorum size.
     connected: fn(usize, usize, usize) -> String =

@@ -27,6 +27,8 @@ use ui_base::{
 };
 use ui_host::{PanelProps, render_close_side_button, render_maximize_button, use_panel_updates};
 
+/// Bootstrap entries have term 1, so the first election is for term 2.
+pub(crate) const FIRST_LEADER_TERM: u64 = 2;
 /// The size assumed for the table until it has been measured.
 const DEFAULT_SIZE: Size = Size::new(860.0, 300.0);
 /// The number of entries that the playground reads up to the end of its page, which fills any window.

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use yew::prelude::*;
 
-use super::{labels::entry_label_and_tint, protocol::Protocol};
+use super::{FIRST_LEADER_TERM, labels::entry_label_and_tint, protocol::Protocol};
 use crate::i18n::ClusterStrings as _;
 use raft::Role;
 use session::{
@@ -32,13 +32,10 @@ const PROGRESS_WIDTH: f64 = 130.0;
 const HEADER_HEIGHT: f64 = 22.0;
 const ROW_HEIGHT: f64 = 43.0;
 const NARROW_WIDTH: f64 = 420.0;
-const NARROW_LABEL_CHARS: usize = 10;
+const NARROW_LABEL_CHARS: usize = 9;
 const FRAME_WIDTH: f64 = 8.0;
 /// The width from which the protocol has a column for the leader's view of each follower.
 const PROGRESS_SHOWN_FROM: f64 = 560.0;
-
-/// Bootstrap entries have term 1, so the first election is for term 2.
-const FIRST_LEADER_TERM: u64 = 2;
 
 fn is_startup(entry: &LogEntry) -> bool {
     entry.term.0 <= FIRST_LEADER_TERM
@@ -125,6 +122,7 @@ impl Table<'_> {
         let (label, tint) = entry_label_and_tint(entry, self.pane);
         let label = match &entry.action {
             _ if self.size.w > NARROW_WIDTH || !self.is_in_panel() => label,
+            EntryAction::NewLeader => self.pane.words.log().elected.to_owned(),
             _ if label.chars().count() <= NARROW_LABEL_CHARS => label,
             EntryAction::Put { key, .. } if label.starts_with("put ") => {
                 format!("put {}", shorten_key(key, 7))
@@ -242,10 +240,21 @@ impl Table<'_> {
 
     fn render_row(&self, log: &LogTail, columns: &RangeInclusive<u64>) -> Html {
         let is_down = self.cluster.members[log.member].power == Power::Down;
+        // An empty row would look like an erased log.
+        let end = log
+            .entries
+            .last()
+            .map(|entry| entry.index.0)
+            .filter(|last| self.hides_internal && last < columns.start());
+        let count = self.shown_columns(columns).count();
         html! {
             <tr>
                 <th scope="row">{ self.cluster.member_name(log.member) }<small data-down={is_down.to_string()}>{ self.describe_member(log.member) }</small></th>
-                <>{ for self.shown_columns(columns).map(|index| self.render_cell(log, index)) }</>
+                if let Some(last) = end.filter(|_| count > 0) {
+                    <td class="log-end" colspan={count.to_string()}>{ (self.pane.words.log().ends_at)(last) }</td>
+                } else {
+                    { for self.shown_columns(columns).map(|index| self.render_cell(log, index)) }
+                }
                 { self.progress().map(|protocol| protocol.render_progress(log.member)) }
             </tr>
         }

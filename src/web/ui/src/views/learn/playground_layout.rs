@@ -4,7 +4,10 @@
 
 use yew::prelude::*;
 
-use super::{details::Details, go_editor, playground::PlaygroundConsole, scenes::SceneCards};
+use super::{
+    details::Details, go_editor, playground::PlaygroundConsole, rehearsal::RehearsalPlan,
+    scenes::SceneCards,
+};
 use crate::views::{
     effects::use_playground_effects,
     shortcuts_dialog::render_shortcuts_dialog,
@@ -20,7 +23,7 @@ use ui_cluster::{
 use ui_features::presentation;
 use ui_host::{
     PanelProps,
-    host::{RestoreStatus, use_host_value},
+    host::{RestoreStatus, SessionOrigin, use_host_value},
     trace_bar::trace_bar,
 };
 use ui_store::store::{Store, heap::LeaseHeap, inspector::Inspector};
@@ -33,8 +36,12 @@ pub(super) fn Playground(pane: &PanelProps) -> Html {
         // The stored session may well have keys.
         let is_restoring = matches!(host.restore_status(), RestoreStatus::Restoring { .. });
         let mut layout = host.ui().layout();
-        // On a projector, a larger cluster needs the room of the logs.
-        if presentation::is_on() && host.cluster().members.len() > 3 {
+        // The logs puzzle a newcomer, and suit a lecture. On a projector, a larger cluster needs their room.
+        let offers_logs = match presentation::is_on() {
+            true => host.cluster().members.len() <= 3,
+            false => layout.shows_messages || layout.maximized.is_some(),
+        };
+        if !offers_logs {
             layout.side.get_or_insert(SidePanel::Closed);
         }
         (
@@ -46,17 +53,22 @@ pub(super) fn Playground(pane: &PanelProps) -> Html {
             host.is_startup_complete(),
         )
     });
+    let is_rehearsal = use_host_value(&pane.host, |host| {
+        host.origin() == SessionOrigin::DatabaseCopy
+    });
     use_playground_effects(&pane.host);
     let splitters = use_splitters(&pane.host, pane.words);
     let left_edge = match is_editor_open {
         true => Splitter::Editor,
         false => Splitter::Console,
     };
+    let side = render_side(pane.clone(), layout);
     html! {
         <>
             if is_complete { <Rules ..pane.clone() />{ render_shortcuts_dialog(pane.words) } }
-            <main data-messages={layout.shows_messages.to_string()}>
+            <main data-messages={layout.shows_messages.to_string()} data-side={(side.is_some() || layout.maximized.is_some()).to_string()}>
                 <div class="learn-console">
+                    if is_rehearsal { <RehearsalPlan ..pane.clone() /> }
                     <PlaygroundConsole ..pane.clone() />
                     if layout.tab.is_none() { { trace_bar(pane) } }
                 </div>
@@ -71,7 +83,7 @@ pub(super) fn Playground(pane: &PanelProps) -> Html {
                 }
                 { render_splitter(&splitters, Splitter::Store) }
                 <ClusterPicture pane={pane.clone()} staging={None::<LessonOptions>} is_playground={!layout.shows_messages} shows_protocol={layout.shows_messages} />
-                { render_side(pane.clone(), layout) }
+                { side }
                 <TimeBar pane={pane.clone()} />
                 <ExplanationPanel ..pane.clone() />
             </main>
@@ -80,7 +92,7 @@ pub(super) fn Playground(pane: &PanelProps) -> Html {
 }
 
 /// Renders what stands beside the cluster. Two tabs of the details have an inspector of their own.
-fn render_side(pane: PanelProps, layout: Layout) -> Html {
+fn render_side(pane: PanelProps, layout: Layout) -> Option<Html> {
     let has_inspector = matches!(
         layout.tab,
         Some(InspectorTab::Revisions | InspectorTab::Leases)
@@ -88,15 +100,17 @@ fn render_side(pane: PanelProps, layout: Layout) -> Html {
     let subject = pane.host.ui().details().cloned();
     if let Some(subject) = subject.filter(|_| !has_inspector && layout.maximized.is_none()) {
         let on_select = pane.follow.select.clone();
-        return html! { <div class="panel learn-inspector"><Inspector {pane} {subject} {on_select} has_actions=true /></div> };
+        return Some(
+            html! { <div class="panel learn-inspector"><Inspector {pane} {subject} {on_select} has_actions=true /></div> },
+        );
     }
-    match layout.side.unwrap_or(SidePanel::Logs) {
+    Some(match layout.side.unwrap_or(SidePanel::Logs) {
         SidePanel::Heap if layout.tab != Some(InspectorTab::Leases) => {
             html! { <LeaseHeap {pane} leases_min=0 can_close=true /> }
         }
-        SidePanel::Closed => Html::default(),
+        SidePanel::Closed => return None,
         _ => {
             html! { <Log {pane} place={if layout.shows_messages { LogPlace::Protocol } else { LogPlace::Playground }} /> }
         }
-    }
+    })
 }
