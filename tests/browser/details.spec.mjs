@@ -1,6 +1,7 @@
 // What the playground shows of Raft, and what its Details menu opens.
 
 import { violations } from "./axe.mjs";
+import { drop, snapshot } from "./databases.mjs";
 import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
@@ -27,6 +28,7 @@ test("details: a member shows its term and its own value, apart from an uncommit
   await expect(page.locator(".learn-below .uncommitted + text")).toHaveText("x = lost");
   await expect(user.byTestId("node-infra1")).toContainText("term 2");
   await expect(user.byTestId("node-infra3")).toContainText("term 3");
+  await user.chooseDetails("logs");
   await expect(page.locator(".log")).toContainText("put x 2");
   await expect(page.locator(".log")).not.toContainText("internal");
   await user.leave();
@@ -38,7 +40,7 @@ test("details: a crashed lock holder keeps its key, and a stopped one releases i
     (await user.exec("etcdctl get /report/ --prefix --keys-only")).stdout.match(/report/g)?.length;
   const clients = user.page.locator("[data-job]");
   for (const [action, clientsLeft, keysLeft] of [
-    ["Crash (kill -9)", 2, 3],
+    ["Kill (kill -9)", 2, 3],
     ["Stop (Ctrl-C)", 1, 2],
   ]) {
     await clients.first().locator("rect").click();
@@ -109,5 +111,24 @@ test("details: a lesson's cluster has them too, and closing them returns to the 
   await expect(user.byTestId("rev-2-0")).toBeVisible();
   await user.button("Close Details").click();
   await user.atStep(2);
+  await user.leave();
+});
+
+test("details: a rehearsal shows its plan, and the size that it frees", async ({ browser, appUrl }) => {
+  const user = await open(browser, appUrl);
+  const { page } = user;
+  await drop(page, ["full.db", snapshot("kubernetes-full-3.7.db")]);
+  const largest = user.byTestId("groups").getByRole("row").nth(1);
+  await expect(largest).toHaveText(/orders.shop.example\s*1.8 MB\s*17 kB\s*1.8 MB\s*11/);
+  await expect(largest).toBeInViewport();
+  await user.button("Rehearse on a copy").click();
+  for (const [step, result] of [
+    ["1. Compact", /Revisions of history: \d · NOSPACE/],
+    ["2. Defragment", /Database: 5\d\d kB/],
+    ["3. Disarm the alarm", /no NOSPACE alarm/],
+  ]) {
+    await user.button(step).click();
+    await expect(user.byTestId("rehearsal")).toContainText(result);
+  }
   await user.leave();
 });

@@ -47,7 +47,7 @@ test("time: a lesson's command waits behind a dialog, and then finishes", async 
   await student.page.locator("#tour-button[data-playing=false]").click();
   await student.button("Share").click();
   // The step would end at 0:31.
-  await expect(student.byTestId("time-label")).toHaveText(/^Paused at 0:[0-2]\d/);
+  await expect(student.byTestId("time-label")).toHaveText(/^Time waits at 0:[0-2]\d/);
   expect(await elapsedTime(student)).toBe(0);
   await student.page.keyboard.press("Escape");
   await expect(student.byTestId("time-label")).toHaveText(/^Running/);
@@ -61,13 +61,13 @@ test("time: only the playground's clock waits while a command is typed", async (
   await user.enter("lease grant 60", "granted");
   await expect(label).toHaveText(/^Running \d+:\d\d$/);
   await user.prompt().pressSequentially("put a 1 --lease=$LEASE");
-  await expect(label).toHaveText("Paused while you type");
+  await expect(label).toHaveText("Waits while you type");
   expect(await elapsedTime(user)).toBe(0);
 
   await user.prompt().blur();
   await expect(label).toHaveText(/^Running/);
   await user.prompt().focus();
-  await expect(label).toHaveText("Paused while you type");
+  await expect(label).toHaveText("Waits while you type");
   await user.page.evaluate(() => window.etcdscope.exec("etcdctl put from-api 1"));
   await user.prompt().press("Enter");
   await expect(user.byTestId("health-revision")).toHaveText("r3");

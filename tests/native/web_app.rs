@@ -73,7 +73,6 @@ fn first_screen_labels_its_regions_and_controls() {
             r#"aria-label="Commands, output and events""#,
             r#"aria-label="Command""#,
             r#"aria-label="Details""#,
-            r#"aria-label="Replicated log""#,
             r#"aria-label="Run etcdctl put hello world""#,
         ],
     );

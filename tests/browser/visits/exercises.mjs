@@ -82,11 +82,11 @@ async function ownPuzzle(browser, base) {
   await user.button("Hint 1/1").click();
   assert.equal(await user.button("Solution").count(), 0);
   await user.byTestId("node-infra1").click();
-  await user.page.getByRole("menuitem", { name: "Crash infra1" }).click();
+  await user.page.getByRole("menuitem", { name: "Power off infra1" }).click();
   const unsolved = await handIn(user, "Ada");
   await discard(user);
   await user.byTestId("node-infra1").click();
-  await user.page.getByRole("menuitem", { name: "Crash infra1" }).click();
+  await user.page.getByRole("menuitem", { name: "Power off infra1" }).click();
   await user.page.reload();
   await user.page.locator("[data-move=wait]").click();
   const rows = await collect(user, base, { unsolved, solved: await handIn(user, "Bob") });

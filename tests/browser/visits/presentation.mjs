@@ -66,11 +66,8 @@ async function fromWorkbench(browser, base) {
   const name = visitor.page.locator(".learn .learn-name", { hasText: "infra1" });
   assert.ok((await name.boundingBox()).height >= 24);
   assert.doesNotMatch(await visitor.page.evaluate(() => window.etcdscope.link()), /present/);
-  await visitor.page.locator(".learn-member").nth(1).click();
-  const action = await visitor.page
-    .getByRole("button", { name: /^(Crash|Kill)/ })
-    .first()
-    .boundingBox();
+  await visitor.byTestId("node-infra2").click();
+  const action = await visitor.page.getByRole("menuitem", { name: /^Kill/ }).first().boundingBox();
   assert.ok(action.y + action.height <= LARGE.height, "the member's actions are off the screen");
   await visitor.page.keyboard.press("Escape");
   await visitor.button("Exit presentation").click();

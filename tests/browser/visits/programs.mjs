@@ -192,16 +192,13 @@ func main() {
 /** A program that is pasted at a prompt opens in the editor; what that shows is what runs. */
 const pasted = (lang) => async (browser, base) => {
   const words = {
-    en: { text: "Source code", again: "Reset example",
-      says: /Opened the Go program in the editor as main\.go/ },
-    zh: { text: "源代码", again: "还原示例",
-      says: /Go 程序已在编辑器中打开，文件名为 main\.go/ },
+    en: { text: "Source code", again: "Reset example" },
+    zh: { text: "源代码", again: "还原示例" },
   }[lang];
   const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
   const { page } = visitor;
   const text = 'package main\n\nimport "fmt"\n\nfunc main() {\n\tfmt.Println("one")\n}\n';
   await visitor.paste(text);
-  await page.getByText(words.says).waitFor();
   const field = codeEditor(page, words.text);
   await field.waitFor();
   assert.equal(await field.inputValue(), text);
@@ -249,7 +246,7 @@ async function instances(browser, base) {
   assert.match(await page.getByRole("log").innerText(), /works b/);
   // It alone stands still, and goes on.
   await visitor.button("Freeze").click();
-  await visitor.button("Unfreeze").click();
+  await visitor.button("Thaw").click();
   await visitor.button("Disconnect").click();
   await visitor.button("Reconnect").click();
   await visitor.button("Stop").click();

@@ -75,9 +75,8 @@ async function judged(browser, base) {
     async () => /Invariant violated at \d+\.\d+: /.test(await said.innerText()), "nobody says what broke");
   const at = /Invariant violated at (\d+\.\d+)/.exec(await said.innerText())[1];
   await said.getByRole("button", { name: "Go to violation" }).click();
-  const clock = () => visitor.byTestId("time-label").innerText();
   await visitor.until(
-    async () => (await clock()).includes(` at ${at.slice(0, at.indexOf(".") + 4)} s`), `the clock is not at ${at}`);
+    async () => Math.abs((await visitor.state()).time / 1e6 - at) < 0.001, `the clock is not at ${at}`);
   await visitor.leave();
 }
 
@@ -155,7 +154,7 @@ async function counterexample(browser, base) {
   await checks(visitor).locator('[data-story="commit-own-term-only"]').click();
   await visitor.byTestId("story").getByText("A committed write is gone.").waitFor();
   assert.match(await visitor.byTestId("story").innerText(), /A client saw a wrong result at \d/);
-  assert.match(await strip(visitor).innerText(), /Disabled rules: commit-own-term-only/);
+  await visitor.page.locator(".player .rule[data-out=true]").waitFor();
   await visitor.leave();
 }
 

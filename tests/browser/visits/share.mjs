@@ -64,7 +64,7 @@ async function frozen(browser, base) {
   const dialog = visitor.page.getByRole("dialog", { name: "Share this session" });
   const field = dialog.getByRole("textbox", { name: "Link" });
   await field.waitFor();
-  const moment = async () => /Current time: [\d.]+ s/.exec(await dialog.innerText())[0];
+  const moment = async () => /Current time: [\d:.]+/.exec(await dialog.innerText())[0];
   const [first, link] = [await moment(), await field.inputValue()];
   const { time } = await visitor.state();
   // A click beside the fields, and typing: it is the question.

@@ -65,8 +65,6 @@ const handed = (lang, viewport) => async (browser, base) => {
 
   await visitor.page.goto(`${base}?lang=${lang}`);
   await visitor.settled();
-  const views = visitor.page.getByRole("navigation", { name: "页面" });
-  if (viewport) await views.getByRole("button", { name: "课程", exact: true }).click();
   await visitor.openLessons();
   await visitor.button(words.class).last().click();
   const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });

@@ -84,7 +84,13 @@ async function judge(visitor, state) {
     if ((await judged("at first"))[panel]) continue;
     await close();
     if (ITEMS[panel]) await visitor.chooseDetails(ITEMS[panel]);
+    if ((await judged(panel))[panel]) continue;
+    // A frame of less than 450 px has room for a whole panel only once that is maximized.
+    const isLow = visitor.page.viewportSize().height < 450;
+    const maximize = visitor.page.locator(`${{ Cluster: ".stage", Log: ".log" }[panel] ?? ".inspector"} [data-act=maximize]`);
+    if (isLow) await maximize.dispatchEvent("click");
     if (!(await judged(panel))[panel]) wrong.push(`${panel} is not whole after a tap`);
+    if (isLow) await maximize.dispatchEvent("click");
   }
   await close();
   assert.deepEqual(wrong, [], state);
@@ -305,6 +311,7 @@ async function labels(browser, base) {
   ]) {
     await page.setViewportSize({ width, height });
     const cluster = page.locator(".stage [data-act=maximize]");
+    if (width < 720) await page.locator(".time-bar").getByText("Cluster", { exact: true }).click();
     if (large) await cluster.click();
     let seen = 0;
     for (const at of moments) {

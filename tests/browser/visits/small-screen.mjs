@@ -47,7 +47,7 @@ async function everyField(browser, base) {
   await check(".program-edit", ".picture[data-picture=program]");
   await check("#command", ".terminal");
   await student.tab("Playground").tap();
-  await check("#command", ".terminal");
+  await check("#command", ".learn main");
   await student.goButton().tap();
   await check(".code", ".learn-editor");
   await student.leave();

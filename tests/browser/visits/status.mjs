@@ -31,7 +31,7 @@ async function isolated(browser, base) {
   const leader = await visitor.health("leader", /^infra\d$/);
   await visitor.health("quorum", /3\/3$/);
   await visitor.pause();
-  await choose(visitor, leader, "Isolate from peers");
+  await choose(visitor, leader, "Isolate");
   await visitor.health("quorum", /1\/3$/, 5_000);
   await visitor.showTab("time");
   const jump = visitor.button("Jump to next election");

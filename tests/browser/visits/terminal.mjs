@@ -330,7 +330,7 @@ async function longLine(browser, base) {
   await prompt.evaluate((it) => it.style.setProperty("field-sizing", "fixed"));
   const heights = () => prompt.evaluate((it) => [it.clientHeight, it.scrollHeight]);
   const [row] = await heights();
-  await prompt.fill(`etcdctl put k '${"much ".repeat(60)}'`);
+  await prompt.fill(`etcdctl put k '${"much ".repeat(40)}'`);
   const [height, text] = await heights();
   assert.ok(text > 2 * row && height >= text, `${text} px of text in ${height}`);
   await prompt.fill("etcdctl get k");

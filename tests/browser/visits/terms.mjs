@@ -79,6 +79,7 @@ const mouse = (lang) => async (browser, base) => {
   assert.equal(await explanation(visitor).count(), 1, "it closed under the pointer");
   await visitor.prompt().hover();
   await closed(visitor);
+  await visitor.prompt().focus();
   await term(visitor, "term").click();
   await explains(visitor, "term", words.raftTerm);
   assert.ok(await atPrompt(visitor), "a press took the keyboard from the prompt");

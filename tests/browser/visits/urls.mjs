@@ -48,7 +48,7 @@ const OTHERS = [
   ["homework=quorum", ".player [data-testid=homework]"],
   ["submissions", "[data-testid=grade-book]"],
   ["work", "[data-testid=my-work]"],
-  ["editor", "[data-page=true] .lesson:not(:has([data-testid=catalog])) textarea"],
+  ["editor", "[data-page=true] .lesson:not(:has([data-testid=catalog])) .code"],
 ];
 
 const opens = (table) => async (browser, base) => {

@@ -148,7 +148,9 @@ fn check_output(example: &Example, output: &Output) -> Result<(), String> {
 
 /// Whether a line of the command is a comment, or ends with one.
 fn has_comment(command: &str) -> bool {
-    command
+    // A here-document is not parsed by the reader's shell.
+    let (outside, _) = command.split_once("<<'EOF'").unwrap_or((command, ""));
+    outside
         .lines()
         .any(|line| line.starts_with("# ") || line.contains(" # "))
 }

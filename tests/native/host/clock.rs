@@ -69,7 +69,7 @@ fn clock_waits_for_typing_only_after_an_election_has_ended() {
     user.set_typing(true);
     user.wait_until(|| user.time_state() == TimeState::WaitingForTyping);
     assert!(matches!(user.read(Session::health).leader, Some(1 | 2)));
-    assert_eq!(user.text_of("time-label"), "Paused while you type");
+    assert_eq!(user.text_of("time-label"), "Waits while you type");
     user.assert_time_stands_still();
     user.set_typing(false);
     assert_eq!(user.wait(SECOND), SECOND);
