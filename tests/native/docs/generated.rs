@@ -34,17 +34,24 @@ fn assert_current(path: &str, generated: &str) {
 #[test]
 fn the_lesson_list_is_current() {
     let lessons = lesson_summaries();
-    let mut text = "| Track | Lessons |\n|---|---|\n".to_owned();
-    for track in Track::ALL {
-        let title = (Language::En.strings().catalog().track)(track);
-        let names: Vec<String> = lessons
-            .iter()
-            .filter(|lesson| lesson.track == track && lesson.is_listed())
-            .map(|lesson| format!("`{}`", lesson.name))
-            .collect();
-        text += &format!("| {title} | {} |\n", names.join(", "));
+    for (language, path) in [
+        (Language::En, "docs/lessons.md"),
+        (Language::Zh, "docs/zh/lessons.md"),
+    ] {
+        let mut text = String::new();
+        for track in Track::ALL {
+            let heading = (language.strings().catalog().track)(track);
+            text += &format!("\n### {heading}\n\n");
+            let in_track = lessons.iter().filter(|lesson| lesson.track == track);
+            for lesson in in_track.filter(|lesson| lesson.is_listed()) {
+                text += &match language {
+                    Language::En => format!("* `{}`: {}\n", lesson.name, lesson.title.en),
+                    Language::Zh => format!("* `{}`：{}\n", lesson.name, lesson.title.zh),
+                };
+            }
+        }
+        assert_current(path, &text);
     }
-    assert_current("docs/lessons.md", &text);
 }
 
 #[test]
