@@ -52,13 +52,17 @@ test("details: a crashed lock holder keeps its key, and a stopped one releases i
   await user.leave();
 });
 
-test("details: renewals add no lines, and a selection moves no client", async ({ browser, appUrl }) => {
+test("details: renewals add no lines, and a selection rearranges no client", async ({ browser, appUrl }) => {
   const user = await open(browser, appUrl, "&scene=discovery");
   const client = user.page.getByTestId("stage").getByRole("button", { name: /^Renewing .*web\/1$/ });
-  const place = await client.boundingBox();
+  const offset = async () => {
+    const [own, member] = [await client.boundingBox(), await user.byTestId("node-infra1").boundingBox()];
+    return [own.x - member.x, own.y - member.y].map(Math.round);
+  };
+  const place = await offset();
   await user.byTestId("node-infra2").click();
   await expect(user.byTestId("selection")).toContainText("infra2");
-  expect(await client.boundingBox()).toEqual(place);
+  expect(await offset()).toEqual(place);
   await user.advance(15_000);
   await user.exec("etcdctl put last 1");
   await expect(user.page.getByRole("log")).toContainText("put last");

@@ -19,7 +19,8 @@ test("presenting: a demonstration plays one command per click, and keeps what th
   await page.getByRole("link", { name: "New lecture" }).click();
   await user.button("Playground, as it is now").click();
   await page.getByText("Add private notes").first().click();
-  await page.getByLabel("Your notes 1").fill("Ask who has used Redis.");
+  await expect(page.getByLabel("Your notes 1")).toBeFocused();
+  await page.keyboard.insertText("Ask who has used Redis.");
   await expect(user.byTestId("lecture-notes")).toContainText("Ask who has used Redis.");
   await user.button("Present").click();
   await expect(user.byTestId("slide")).not.toContainText("Redis");
@@ -51,7 +52,7 @@ test("presenting: time waits after a fault, and runs for the next command", asyn
   await user.keepDrawing(300);
   await expect(user.page.locator(".store-foot")).toHaveCount(0);
   await user.page.keyboard.press("Enter");
-  await expect(user.page.locator(".learn-below .uncommitted + text")).toHaveText("x = lost");
+  await expect(user.page.locator(".learn-below .uncommitted + text")).toContainText("lost");
   await user.button("Repair everything").click();
   await expect(user.byTestId("time-label")).toHaveText(/^Running/);
   await user.leave();

@@ -30,7 +30,7 @@ for (const [name, mode, open] of [
     await user.enter("etcdctl lease grant 600", "granted");
     await open(user);
     await user.page.locator(name === "Share" ? "#share" : "dialog[open]").waitFor();
-    await expect(label).toHaveText(/^Paused at/);
+    await expect(label).toHaveText(/^Time waits at/);
     expect(await elapsedTime(user)).toBe(0);
     await user.page.keyboard.press("Escape");
     await expect(label).toHaveText(/^Running/);

@@ -68,8 +68,8 @@ sentences! {
     HistoryAbout "old values and tombstones; freed by compaction", "旧值和墓碑，压缩后释放";
     Waste "page waste", "页内浪费";
     WasteAbout
-        "unused space inside pages; freed by defragmentation",
-        "数据页中未用满的部分，碎片整理后释放";
+        "unused space inside pages; freed by a cleanup",
+        "数据页中未用满的部分，清理后释放";
     Free "free pages", "空闲页";
     FreeAbout
         "reused by new writes; released by defragmentation",

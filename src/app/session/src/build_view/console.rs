@@ -9,6 +9,7 @@ use crate::{
     model::{
         CommandOutput, Console, ConsoleEntry, ConsoleQuery, EntryContent, EntryRequest, OutputRow,
     },
+    task,
     terminal::shell::RunningCommand,
     view::{Line, LineKind, RequestKey},
 };
@@ -25,9 +26,9 @@ fn is_selected(entry: &LogEntry, query: &ConsoleQuery) -> bool {
         && (query.shell.as_ref()).is_none_or(|shell| command.shell == *shell)
 }
 
-/// A refused vote would tell a challenge's user whose log is behind.
-fn is_failed_campaign(entry: &LogEntry) -> bool {
-    matches!(&entry.body, Body::Event { event, .. } if event.may_repeat())
+/// In a challenge, a refused vote would tell whose log is behind, and an event before the start is not the user's.
+fn is_hidden_in_challenge(entry: &LogEntry) -> bool {
+    matches!(&entry.body, Body::Event { event, .. } if event.may_repeat() || entry.at.stamp.time < task::START_TIME)
 }
 
 fn is_short(output: &Output) -> bool {
@@ -76,7 +77,7 @@ impl Session {
         let is_challenge = self.task().is_some();
         let is_wanted = |index: &usize| {
             let entry = &log.entries[*index];
-            is_selected(entry, query) && !(is_challenge && is_failed_campaign(entry))
+            is_selected(entry, query) && !(is_challenge && is_hidden_in_challenge(entry))
         };
         let mut earlier = (first.max(after_boot)..present.min(end))
             .rev()

@@ -84,7 +84,7 @@ pub fn indent_json(value: &[u8]) -> Option<String> {
             "," if breaks => indented.extend([",", &new_line(open.len())]),
             "," | ":" => indented.extend([token, " "]),
             _ if token.starts_with('"') || matches!(token, "true" | "false" | "null") => {
-                indented += token
+                indented += token;
             }
             _ if token.bytes().all(|byte| b"0123456789+-.eE".contains(&byte)) => indented += token,
             _ => return None,

@@ -13,7 +13,7 @@ use session::{
 };
 use ui_base::{
     drawing::{
-        formatting::{elide_value, escape_key},
+        formatting::{elide_value, escape_key, shorten_key},
         geometry::{
             overview::{label_center, label_columns},
             text::mono_width,
@@ -104,7 +104,7 @@ impl ClusterRenderer<'_> {
             .filter(|slash| *slash > 0)
             .map(|slash| format!("…{}", &name[slash..]));
         let names = || std::iter::once(&name).chain(&last_segment);
-        // Nothing is cut in the middle, because that looks like damaged data.
+        // A value's label is never cut in the middle, because that looks like damaged data.
         let mut choices: Vec<String> = Vec::new();
         if let Some(pair) = &pair {
             let (value, revision) = (
@@ -121,7 +121,10 @@ impl ClusterRenderer<'_> {
             choices.push(revision);
         } else {
             choices.extend(names().map(|name| (self.words.no_key)(name)));
-            choices.push((self.words.no_key)("key"));
+            choices.push((self.words.no_key)(&shorten_key(
+                &key,
+                columns.saturating_sub(5).max(2),
+            )));
         }
         let is_fitting =
             |text: &String| mono_width(text, 1.0) <= mono_width("0", 1.0) * columns as f64 + 0.01;

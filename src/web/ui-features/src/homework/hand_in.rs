@@ -205,7 +205,7 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
                 <input type="text" autocomplete="off" maxlength={Submission::NAME_MAX.to_string()}
                     aria-label={strings.student_id} placeholder={strings.student_id} value={(*student_id).clone()} oninput={on_id} />
             </Field>
-            { render_kept_work_offer(bar, name) }
+            { render_kept_work_offer(bar, name).unwrap_or_default() }
             <p><b>{ progress }</b></p>
             <p>{ strings.hand_in_about }</p>
             { buttons }

@@ -55,7 +55,7 @@ impl Host {
                 });
             }
             DemonstrationStep::Returned => {
-                self.set_panel_state(RETURNED_KEY, self.input_count().to_string())
+                self.set_panel_state(RETURNED_KEY, self.input_count().to_string());
             }
             _ => {}
         }
@@ -103,7 +103,7 @@ impl Host {
         match faults.last().map(is_repair) {
             Some(false) if clock.playing => self.set_clock(PlaybackClock::wait_for_reader),
             Some(true) if clock.auto_pauses && self.setup_input_count() == 0 => {
-                self.set_clock(PlaybackClock::play)
+                self.set_clock(PlaybackClock::play);
             }
             _ => {}
         }

@@ -291,7 +291,7 @@ fn Findings(props: &FindingsProps) -> Html {
             { summary_headline(report, language, &on_headline_link) }
             <div class="beside-each-other">
                 { space_usage_bar(report, language) }
-                { largest_groups(report, language, &on_headline_link) }
+                { largest_groups(report, language, &on_headline_link).unwrap_or_default() }
             </div>
             { render_damage_list(report, archive, language) }
             <div class="beside-each-other">

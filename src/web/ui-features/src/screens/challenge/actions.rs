@@ -130,7 +130,10 @@ impl Controller {
                 self.should_focus_result.replace(true);
             }
             ChallengeAction::ToggleHint => self.update(|attempt| attempt.shows_hint ^= true),
-            ChallengeAction::GiveUp => self.update(|attempt| attempt.gave_up = true),
+            ChallengeAction::GiveUp => {
+                self.update(|attempt| attempt.gave_up = true);
+                ui_base::platform::browser::reveal_when_rendered(".judged pre".to_owned());
+            }
             ChallengeAction::Retry => {
                 host.seek(Seek::To(START_TIME));
                 host.fork();

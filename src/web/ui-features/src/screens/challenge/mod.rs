@@ -289,7 +289,7 @@ fn render_result_actions(view: &Challenge<'_>, task: Task) -> Html {
                 <details open={view.attempt.gave_up}>
                     <summary>{ strings.solution }</summary>
                     if task.kind == TaskKind::Backup { <p class="text-caption">{ strings.exam_shortcut }</p> }
-                    <pre lang="en">{ task.solution().join("\n") }</pre>
+                    <pre lang="en" tabindex="-1">{ for task.solution().iter().map(|line| html! { <code>{ line }{ "\n" }</code> }) }</pre>
                 </details>
             } else {
                 { button(strings.give_up, ChallengeAction::GiveUp) }

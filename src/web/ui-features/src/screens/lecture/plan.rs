@@ -298,9 +298,16 @@ impl PlanView<'_> {
             let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
             parts[index].notes = text.chars().take(MAX_TEXT_CHARS).collect();
         });
+        // Otherwise the notes would be typed into the slide that has the focus.
+        let focus = move |_| {
+            browser::reveal_when_rendered(format!(
+                ".plan__parts > li:nth-child({}) .plan__notes[open] textarea",
+                index + 1
+            ));
+        };
         // It starts closed, because leaving the presentation shows the plan on the projector.
         html! {
-            <details class="plan__notes"><summary>{ if notes.is_empty() { strings.add_notes } else { strings.own_notes } }</summary><Field>
+            <details class="plan__notes"><summary onclick={focus}>{ if notes.is_empty() { strings.add_notes } else { strings.own_notes } }</summary><Field>
                 <textarea rows="3" aria-label={format!("{} {}", strings.own_notes, index + 1)}
                     placeholder={strings.own_notes_help} maxlength={MAX_TEXT_CHARS.to_string()} value={notes.clone()} {oninput} />
             </Field></details>

@@ -83,7 +83,8 @@ pub(super) fn Playground(pane: &PanelProps) -> Html {
                 }
                 { render_splitter(&splitters, Splitter::Store) }
                 <ClusterPicture pane={pane.clone()} staging={None::<LessonOptions>} is_playground={!layout.shows_messages} shows_protocol={layout.shows_messages} />
-                { side }
+                // Without a placeholder, Yew would replace the panels before it.
+                { side.unwrap_or_default() }
                 <TimeBar pane={pane.clone()} />
                 <ExplanationPanel ..pane.clone() />
             </main>
