@@ -47,6 +47,7 @@ async function saveDatabase() {
   await page.evaluate(() => void window.etcdscopeView());
   await viewer(page).getByRole("button", { name: "Open an example" }).click();
   await parts(page);
+  await viewer(page).locator("[data-digest=Right]").waitFor();
   await save(page, "database");
   await page.close();
 }
@@ -60,6 +61,7 @@ async function saveScreens(lang) {
       reducedMotion: "reduce",
     });
     await learner.page.locator(selector).first().waitFor();
+    await learner.page.getByText(/^(Running the lesson|正在运行课程)/).waitFor({ state: "detached" });
     await save(learner.page, name, lang);
     await learner.leave();
   }

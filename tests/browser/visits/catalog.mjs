@@ -18,7 +18,7 @@ async function search(browser, base) {
     '{"level":"warn","ts":"2026-02-03T02:14:07.1Z","msg":"served a response","caller":"x.go:1","error":"etcdserver: mvcc: database space exceeded"}',
   );
   await student.page.locator("[data-found=no-space]").waitFor();
-  assert.deepEqual(await found(student), ["no-space", "space"]);
+  assert.deepEqual(await found(student), ["no-space", "space", "challenge-full"]);
   assert.deepEqual(await violations(student.page), []);
   await box.press("Enter");
   await student.byTestId("error-no-space").locator(".chip--line").first().click();

@@ -274,6 +274,7 @@ async function outcomes(browser, base) {
   await visitor.exec("put x y --lease=1234");
   await becomes(visitor, texts(visitor.byTestId("cluster-summary")), ["Write rejected"]);
   await becomes(visitor, texts(page.locator("[data-read] text")), ["b = 1", "b = 1", "b = 1"]);
+  await visitor.chooseDetails("logs");
   await becomes(visitor, async () => await page.locator(".log td.tint-rejected").count(), 3);
 
   const { time } = await visitor.state();

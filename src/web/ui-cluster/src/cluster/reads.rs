@@ -99,11 +99,14 @@ impl ClusterRenderer<'_> {
             .read(|session| Some(session.world().node(member)?.state().store.get(&key)))?;
         let columns = label_columns(self.layout);
         let name = escape_key(&key);
-        let last_segment = name
-            .rfind('/')
-            .filter(|slash| *slash > 0)
-            .map(|slash| format!("…{}", &name[slash..]));
-        let names = || std::iter::once(&name).chain(&last_segment);
+        // The whole key, then ever fewer of its last segments
+        let names = || {
+            let slashes = name
+                .match_indices('/')
+                .filter(|(slash, _)| *slash > 0 && name.len() - slash <= columns);
+            std::iter::once(name.clone())
+                .chain(slashes.map(|(slash, _)| format!("…{}", &name[slash..])))
+        };
         // A value's label is never cut in the middle, because that looks like damaged data.
         let mut choices: Vec<String> = Vec::new();
         if let Some(pair) = &pair {
@@ -120,7 +123,7 @@ impl ClusterRenderer<'_> {
             }
             choices.push(revision);
         } else {
-            choices.extend(names().map(|name| (self.words.no_key)(name)));
+            choices.extend(names().map(|name| (self.words.no_key)(&name)));
             choices.push((self.words.no_key)(&shorten_key(
                 &key,
                 columns.saturating_sub(5).max(2),
