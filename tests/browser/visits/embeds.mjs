@@ -285,10 +285,10 @@ async function swipes(browser) {
       [fraction, 1],
       [fraction, -1],
     ])) {
-      // A step or a console that is longer than its panel scrolls to its edge first.
+      // A step, a store or a console that is longer than its panel scrolls to its edge first.
       await page
         .frameLocator("[lesson] iframe")
-        .locator("main, .shell")
+        .locator("main, .shell, .store-body")
         .evaluateAll(
           (panels, direction) => panels.forEach((panel) => panel.scrollBy(0, -direction * panel.scrollHeight)),
           direction,
