@@ -83,6 +83,29 @@ fn job_label(job: &Job, name: &str, is_narrow: bool, words: &Strings) -> ClientL
     }
 }
 
+/// Returns the real clients that are connected through the server.
+fn external_clients(pane: &PanelProps) -> Vec<(ClientActor, ClientLabel)> {
+    let cluster = pane.host.cluster();
+    let external = cluster
+        .clients
+        .iter()
+        .filter(|client| client.shell.is_none());
+    external
+        .map(|client| {
+            let actor = ClientActor {
+                member: client.member,
+                is_busy: client.busy,
+                ..ClientActor::default()
+            };
+            let label = ClientLabel {
+                text: elide_middle(&client.title, 12),
+                ..ClientLabel::default()
+            };
+            (actor, label)
+        })
+        .collect()
+}
+
 /// Returns the playground's clients: the user, the jobs, and the other shells while they are busy.
 pub(super) fn choose_playground_clients(
     pane: &PanelProps,
@@ -123,19 +146,7 @@ pub(super) fn choose_playground_clients(
         let text = elide_middle(&pane.words.shell_name(&actor.shell), 12);
         (actor.clone(), label(text))
     }));
-    let cluster = host.cluster();
-    let external = cluster
-        .clients
-        .iter()
-        .filter(|client| client.shell.is_none());
-    clients.extend(external.map(|client| {
-        let actor = ClientActor {
-            member: client.member,
-            is_busy: client.busy,
-            ..ClientActor::default()
-        };
-        (actor, label(elide_middle(&client.title, 12)))
-    }));
+    clients.extend(external_clients(pane));
     clients.truncate(MAX_CLIENTS);
     clients
 }
@@ -205,17 +216,7 @@ pub(super) fn choose_clients(
         .filter(|(job, _)| job.is_background && staging.is_none());
     clients
         .extend(background.map(|(job, name)| (connected(job.member, true), label_job(job, name))));
-    let cluster = host.cluster();
-    let external = cluster
-        .clients
-        .iter()
-        .filter(|client| client.shell.is_none());
-    clients.extend(external.map(|client| {
-        (
-            connected(client.member, client.busy),
-            plain(elide_middle(&client.title, 12)),
-        )
-    }));
+    clients.extend(external_clients(pane));
     while clients.len() > MAX_CLIENTS {
         let last = |may_be_busy: bool| {
             clients
