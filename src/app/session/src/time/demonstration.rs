@@ -10,7 +10,7 @@ use units::Micros;
 
 /// The time in which the effects of an event reach the followers and the clients.
 const SETTLING_TIME: Micros = Micros::from_ms(50);
-/// A cluster event that comes later than this after a command has had a press of its own.
+/// The time that a command is assumed to take. Going back treats a later cluster event as a separate step.
 const COMMAND_TIME: Micros = Micros::from_ms(200);
 
 #[derive(Clone, Debug)]
