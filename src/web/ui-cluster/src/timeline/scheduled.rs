@@ -87,24 +87,21 @@ fn place_label(event: &ScheduledMark, free: f64, width: f64) -> Option<(f64, &'s
 }
 
 /// Renders the lines of leases that expire beyond the right edge. The first one gets a label if
-/// there is space.
+/// there is space. If there is little, the label has only the time.
 fn render_offscreen_lease_expiries(diagram: &TimelineDiagram<'_>, free: f64) -> Html {
     let is_offscreen = |event: &&Scheduled| event.time > diagram.lens.end() && !diagram.view.past;
     let events = diagram.view.scheduled.iter().filter(is_offscreen);
     let events = events
-        .filter_map(|event| scheduled_mark(diagram, event))
-        .filter(|event| event.prefers_label_before);
-    let line = |(index, event): (usize, ScheduledMark)| {
-        let start = diagram.width - text::sans_width(&event.text, 11.5) - 26.0;
-        let has_label = index == 0 && start >= free;
-        let (from, to) = (
-            event.lease_start_x,
-            if has_label {
-                start - 6.0
-            } else {
-                diagram.width
-            },
-        );
+        .filter_map(|event| Some((event.time, scheduled_mark(diagram, event)?)))
+        .filter(|(_, event)| event.prefers_label_before);
+    let label_start = |label: &str| diagram.width - text::sans_width(label, 11.5) - 26.0;
+    let line = |(index, (time, event)): (usize, (Micros, ScheduledMark))| {
+        let short = (diagram.strings.timeline().expires_at)("", &format_seconds(time));
+        let label = [event.text.as_str(), short.trim_start()]
+            .into_iter()
+            .find(|label| index == 0 && label_start(label) >= free);
+        let from = event.lease_start_x;
+        let to = label.map_or(diagram.width, |label| label_start(label) - 6.0);
         let path = format!(
             "M{} {}H{}",
             svg_number(from),
@@ -114,10 +111,10 @@ fn render_offscreen_lease_expiries(diagram: &TimelineDiagram<'_>, free: f64) -> 
         html! {
             <g class="plan" data-kind="expiry">
                 <path class="lease-line" d={path} />
-                if has_label {
+                if let Some(label) = label {
                     <text x={svg_number(diagram.width - 6.0)} y={svg_number(event.y + 4.0)}
                         text-anchor="end">
-                        { event.text }{ " →" }
+                        { label.to_owned() }{ " →" }
                     </text>
                 }
             </g>
