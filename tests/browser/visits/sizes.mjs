@@ -52,7 +52,8 @@ function look() {
     Log: whole(".log tbody th", members) && whole(".log .log-cell", members),
     Console: whole(".prompt textarea", 1) && high(".shell", 60),
     Inspector: whole(".inspector [role=tab][aria-selected=true]", 1) && high(".instrument", 100),
-    Time: whole(".scrubber", 1) && whole(".lane-name", 3),
+    // The timeline scrolls to its other lanes.
+    Time: whole(".scrubber", 1) && all(".lane-name").filter((it) => !seen(it).cut).length >= 3,
   };
   const name = (it) => it.getAttribute("aria-label") || it.textContent.trim() || it.className;
   const beyond = all("button, select, input, a[href], [role=slider], [role=separator]")
@@ -87,7 +88,8 @@ async function judge(visitor, state) {
     if ((await judged(panel))[panel]) continue;
     // A frame of less than 450 px has room for a whole panel only once that is maximized.
     const isLow = visitor.page.viewportSize().height < 450;
-    const maximize = visitor.page.locator(`${{ Cluster: ".stage", Log: ".log" }[panel] ?? ".inspector"} [data-act=maximize]`);
+    const maximize = visitor.page.locator(panel === "Console" ? ".enlarge"
+      : `${{ Cluster: ".stage", Log: ".log" }[panel] ?? ".inspector"} [data-act=maximize]`);
     if (isLow) await maximize.dispatchEvent("click");
     if (!(await judged(panel))[panel]) wrong.push(`${panel} is not whole after a tap`);
     if (isLow) await maximize.dispatchEvent("click");
@@ -197,7 +199,8 @@ async function seams(browser, base) {
 
 /** A member's menu stays in sight when the window gets another size: a telephone is turned. */
 async function menu(browser, base) {
-  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
+  // In a small window, the details would replace the cluster.
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", details: false });
   const { page } = visitor;
   await visitor.byTestId("node-infra3").click();
   const menu = page.getByRole("menu", { name: "infra3 actions" });

@@ -79,9 +79,11 @@ const mouse = (lang) => async (browser, base) => {
   assert.equal(await explanation(visitor).count(), 1, "it closed under the pointer");
   await visitor.prompt().hover();
   await closed(visitor);
+  // A click on a member's term opens that member's menu, so use the timeline's.
+  await visitor.showTab("time");
   await visitor.prompt().focus();
-  await term(visitor, "term").click();
-  await explains(visitor, "term", words.raftTerm);
+  await page.locator(".timeline [data-explains=term]").click();
+  await explanation(visitor).getByText(words.raftTerm).waitFor();
   assert.ok(await atPrompt(visitor), "a press took the keyboard from the prompt");
   await explanation(visitor).getByRole("link").click();
   await visitor.atStep(1);
