@@ -89,3 +89,8 @@ test("views: the height message asks for the room that long output needs", async
   await send({ type: "run", text: Array.from({ length: 12 }, (_, index) => `etcdctl put k${index} 1`).join("\n") });
   await expect.poll(async () => (await heard("height")).at(-1)?.height).toBeGreaterThan(500);
 });
+
+test("views: an iframe that is too low to show a key asks for more height", async ({ page, appUrl }) => {
+  const { heard } = await embed(page, appUrl, `${RUN}&view=store`, [700, 100]);
+  await expect.poll(async () => (await heard("height")).at(-1)?.height, { timeout: 15_000 }).toBeGreaterThan(130);
+});
