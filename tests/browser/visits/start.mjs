@@ -32,6 +32,7 @@ async function causes(browser, base) {
     ["another page", answers("**/*_bg.wasm", { ...none, status: 200 }), /missing on the server/],
     ["network gone", breaks("**/*_bg.wasm"), /connection was lost/],
     ["network gone before", breaks("**/etcdscope*.js"), /connection was lost/],
+    ["text instead of the module", answers("**/*_bg.wasm", { contentType: "application/wasm", body: "version 1" }), /missing on the server/],
     ["half a program", answers("**/*_bg.wasm", { contentType: "application/wasm", body: "\0asm" }), /browser is not supported/],
   ]) {
     const text = await told(browser, base, (page) => Promise.all([answers("**/*.xz", none)(page), hinder(page)]));
