@@ -18,15 +18,6 @@ export function serveDist() {
   return serve(distPath(), { base: "/some/sub/path/" });
 }
 
-const DISABLED_FEATURES = [
-  // Chromium loads these address bar popups for every context, which takes a second of CPU time.
-  "WebUIOmniboxPopup", "WebUIOmniboxAimPopup",
-  // The flag replaces Playwright's own, so it repeats the features that Playwright disables.
-  "AutoDeElevate", "AvoidUnnecessaryBeforeUnloadCheckSync", "BoundaryEventDispatchTracksNodeRemoval",
-  "DestroyProfileOnBrowserClose", "DialMediaRouteProvider", "GlobalMediaControls", "HttpsUpgrades", "LensOverlay",
-  "MediaRouter", "OptimizationHints", "PaintHolding", "RenderDocument", "ThirdPartyStoragePartitioning", "Translate",
-];
-
 export const LAUNCH_OPTIONS = {
   executablePath: findChromium(),
   args: [
@@ -37,7 +28,6 @@ export const LAUNCH_OPTIONS = {
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-sync",
-    `--disable-features=${DISABLED_FEATURES.join(",")}`,
   ],
 };
 
