@@ -13,7 +13,6 @@ import { parseArgs } from "node:util";
 import { ESLint } from "eslint";
 import * as prettier from "prettier";
 import stylelint from "stylelint";
-import ts from "typescript";
 
 import { RULE_NAME as NO_CONTAINER_HAS } from "./no-container-has.mjs";
 import config, { EXEMPT_SHEETS } from "./stylelint.config.mjs";
@@ -72,25 +71,24 @@ async function runEslint(files) {
  */
 function runTypeChecker(files) {
   if (!files.length) return "";
-  const paths = files.map((file) => join(ROOT, file));
-  const program = ts.createProgram(paths, {
-    allowJs: true,
-    checkJs: true,
-    strict: true,
-    noEmit: true,
-    skipLibCheck: true,
-    target: ts.ScriptTarget.ES2023,
-    module: ts.ModuleKind.ESNext,
-    moduleResolution: ts.ModuleResolutionKind.Bundler,
-    typeRoots: [join(REPOSITORY, "node_modules/@types")],
-    types: ["node"],
-  });
-  const diagnostics = paths.flatMap((path) => ts.getPreEmitDiagnostics(program, program.getSourceFile(path)));
-  return ts.formatDiagnostics(diagnostics, {
-    getCurrentDirectory: () => ROOT,
-    getCanonicalFileName: (name) => name,
-    getNewLine: () => "\n",
-  });
+  const options = [
+    ...["--ignoreConfig", "--allowJs", "--checkJs", "--strict", "--noEmit", "--skipLibCheck", "--pretty", "false"],
+    ...["--target", "esnext", "--module", "esnext", "--moduleResolution", "bundler"],
+    ...["--typeRoots", join(REPOSITORY, "node_modules/@types"), "--types", "node"],
+  ];
+  const tsc = join(REPOSITORY, "node_modules/.bin/tsc");
+  const { status, stdout, stderr, error } = spawnSync(tsc, [...options, ...files], { cwd: ROOT, encoding: "utf8" });
+  if (status === 0) return "";
+  if (!stdout) return `tsc failed:\n${error?.message ?? stderr}`;
+  // A diagnostic starts with its file's path, and its further lines are indented.
+  const isElsewhere = (/** @type {string} */ diagnostic) => {
+    const [, path] = /^(.*?)\(\d+,\d+\): /.exec(diagnostic) ?? [];
+    return path !== undefined && !files.includes(path);
+  };
+  return stdout
+    .split(/^(?=\S)/m)
+    .filter((diagnostic) => !isElsewhere(diagnostic))
+    .join("");
 }
 
 /**
