@@ -85,7 +85,9 @@ test("async API: an iframe names a failed clock command, and its height shrinks 
 test("async API: the promise waits for the URL's lesson", async ({ page }) => {
   await page.goto("?lesson=partition&goto=3&lang=en", { waitUntil: "commit" });
   await page.waitForFunction(() => "etcdscopeReady" in window);
-  const text = await page.evaluate(() => window.etcdscopeReady.then(() => document.querySelector(".player")?.textContent));
+  const text = await page.evaluate(() =>
+    window.etcdscopeReady.then(() => document.querySelector(".player")?.textContent),
+  );
   expect(text).toMatch(/\w/);
   expect(text).not.toContain("Loading the lesson");
 });

@@ -113,7 +113,9 @@ async function saveGradeBook(lang) {
     ASSIGNMENTS.slice(0, 3).map((lesson, column) => ({
       name: `${student} ${lesson}.homework`,
       mimeType: "text/plain",
-      buffer: Buffer.from(homeworkOf(student, lesson, { choice: row === column + 1 ? 2 : 1, attempt: 10 * row + column })),
+      buffer: Buffer.from(
+        homeworkOf(student, lesson, { choice: row === column + 1 ? 2 : 1, attempt: 10 * row + column }),
+      ),
     })),
   );
   await teacher.page.locator("input[type=file][multiple]").first().setInputFiles(files);
@@ -149,7 +151,10 @@ async function saveLabeledPictures(lang) {
       [index + 1, across, down],
     );
   }
-  const [store, cluster] = [await learner.byTestId("store").boundingBox(), await learner.byTestId("stage").boundingBox()];
+  const [store, cluster] = [
+    await learner.byTestId("store").boundingBox(),
+    await learner.byTestId("stage").boundingBox(),
+  ];
   await save(page, "pictures", lang, { ...store, height: cluster.y + cluster.height - store.y });
   await learner.leave();
 }
