@@ -8,7 +8,7 @@ permissions:
   contents: read
 env:
   # Keep this equal to rust-version in Cargo.toml. tests/tooling checks that.
-  RUSTUP_TOOLCHAIN: 1.95.0
+  RUSTUP_TOOLCHAIN: 1.100.1
 jobs:
   # Runs the full tier and the matrices, and uploads the zip of the site that it tested.
   site:

@@ -17,7 +17,7 @@ concurrency:
   cancel-in-progress: ${{ github.ref != 'refs/heads/main' }}
 env:
   # Keep this equal to rust-version in Cargo.toml. tests/tooling checks that.
-  RUSTUP_TOOLCHAIN: 1.95.0
+  RUSTUP_TOOLCHAIN: 1.100.1
   TEST_TIER: ${{ (github.ref == 'refs/heads/main' || github.ref_type == 'tag') && 'full' || 'default' }}
 jobs:
   test:
@@ -30,7 +30,7 @@ jobs:
     runs-on: ubuntu-24.04
     # Debian packages Firefox ESR and WebKit's WebDriver. Without them, the full tier skips tests and fails.
     container:
-      image: rust:1.95.0-bookworm
+      image: rust:1.100.1-bookworm
       options: --init --shm-size=2g
     timeout-minutes: 180
     permissions:
@@ -50,7 +50,7 @@ jobs:
           cache: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - name: Install Rust
         run: >-

@@ -137,7 +137,7 @@ function packaged() {
     license: "Apache-2.0",
     type: "module",
     bin: { etcdscope: "serve.mjs" },
-    engines: { node: ">=18" },
+    engines: { node: ">=26" },
     files: ["**"],
   };
   writeFileSync(join(dist, "package.json"), `${JSON.stringify(about, null, 2)}\n`);

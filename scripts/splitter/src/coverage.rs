@@ -9,7 +9,7 @@ use std::convert::Infallible;
 
 use wasm_encoder::{
     BlockType, CodeSection, ExportKind, ExportSection, Function, FunctionSection, MemArg,
-    MemorySection, MemoryType, Module, TypeSection, ValType,
+    MemArgTarget, MemorySection, MemoryType, Module, TypeSection, ValType,
     reencode::{Error, Reencode, utils},
 };
 use wasmparser::{
@@ -39,7 +39,7 @@ impl<'a> Coverage<'a> {
     }
 
     pub(super) fn was_called(self, body: &FunctionBody<'_>) -> BuildResult<bool> {
-        Ok(self.probe_ran(body.get_operators_reader()?.original_position()))
+        Ok(self.probe_ran(body.get_operators_reader()?.original_position() as usize))
     }
 
     pub(super) fn probe_ran(self, offset: usize) -> bool {
@@ -85,11 +85,16 @@ struct Instrumenter<'a> {
 }
 
 impl Instrumenter<'_> {
+    fn coverage_memory_index(&self) -> u32 {
+        self.program.memories.len() as u32
+    }
+
     fn coverage_memory(&self) -> MemArg {
         MemArg {
             offset: 0,
             align: 0,
-            memory_index: self.program.memories.len() as u32,
+            target: MemArgTarget::Memory(self.coverage_memory_index()),
+            ordering: None,
         }
     }
 
@@ -117,7 +122,7 @@ impl Instrumenter<'_> {
             .i32_add();
         code.i32_const(1)
             .local_get(2)
-            .memory_fill(self.coverage_memory().memory_index);
+            .memory_fill(self.coverage_memory_index());
         code.end().local_get(0).end();
         function
     }
@@ -194,7 +199,7 @@ impl Reencode for Instrumenter<'_> {
         out.export(
             EXPORT_NAME,
             ExportKind::Memory,
-            self.coverage_memory().memory_index,
+            self.coverage_memory_index(),
         );
         Ok(())
     }

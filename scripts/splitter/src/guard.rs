@@ -6,7 +6,9 @@
 
 use std::{collections::BTreeMap, ops::Range};
 
-use wasm_encoder::{BlockType, Encode, Function, InstructionSink, MemArg, TypeSection, ValType};
+use wasm_encoder::{
+    BlockType, Encode, Function, InstructionSink, MemArg, MemArgTarget, TypeSection, ValType,
+};
 use wasmparser::Operator;
 
 use super::{
@@ -23,7 +25,8 @@ const MAX_LOAD_BYTES: usize = 8;
 const NO_OFFSET: MemArg = MemArg {
     offset: 0,
     align: 0,
-    memory_index: 0,
+    target: MemArgTarget::Memory(0),
+    ordering: None,
 };
 
 /// The functions that follow a partial module's own: the check, the guard of `memory.copy`, and the

@@ -121,7 +121,7 @@ pub fn split(wasm: &[u8], recordings: &[Vec<u8>], link_map: &str) -> BuildResult
 
 fn report(original: &WasmProgram<'_>, functions: &[u32], partial: &[u8]) -> BuildResult<String> {
     let bodies = WasmProgram::parse(partial)?.bodies;
-    let sizes = bodies.iter().map(|body| body.range().len());
+    let sizes = bodies.iter().map(|body| body.as_bytes().len());
     let mut rows: Vec<_> = sizes
         .zip((original.import_count..).zip(functions))
         .collect();

@@ -16,7 +16,7 @@ use super::{
     data::PartialData,
     guard::{CHECK_EXPORT, Guards},
     precompile,
-    program::WasmProgram,
+    program::{WasmProgram, byte_range},
 };
 use crate::BuildResult;
 
@@ -36,7 +36,7 @@ impl TracedModule {
         let bodies = WasmProgram::parse(wasm)?.bodies;
         let origins: Vec<_> = bodies
             .iter()
-            .map(|body| body.range().map(Some).collect())
+            .map(|body| byte_range(body).map(Some).collect())
             .collect();
         Self::new(wasm.to_vec(), &origins, wasm.len())
     }
@@ -49,7 +49,7 @@ impl TracedModule {
         let program = WasmProgram::parse(&wasm)?;
         let mut origins = vec![None; wasm.len()];
         for (body, body_origins) in program.bodies.iter().zip(body_origins) {
-            origins[body.range().start..][..body_origins.len()].copy_from_slice(body_origins);
+            origins[byte_range(body).start..][..body_origins.len()].copy_from_slice(body_origins);
         }
         for segment in &program.data {
             for index in 0..segment.bytes.len() {
@@ -78,7 +78,7 @@ pub(super) fn encode(
             body_origins.push(Vec::new());
             continue;
         };
-        let range = program.body(function).range();
+        let range = byte_range(program.body(function));
         let offsets: Vec<usize> = program
             .operators(function)?
             .iter()

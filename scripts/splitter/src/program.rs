@@ -70,6 +70,7 @@ impl<'a> WasmProgram<'a> {
         let operators = self.body(function).get_operators_reader()?;
         Ok(operators
             .into_iter_with_offsets()
+            .map(|item| item.map(|(operator, offset)| (operator, offset as usize)))
             .collect::<Result<_, _>>()?)
     }
 
@@ -121,7 +122,7 @@ impl<'a> WasmProgram<'a> {
                     let segment = segment?;
                     self.data.push(Segment {
                         address: segment_address(&segment.kind)? as usize,
-                        offset: segment.range.end - segment.data.len(),
+                        offset: segment.range.end as usize - segment.data.len(),
                         bytes: segment.data,
                     });
                 }
@@ -218,4 +219,10 @@ impl Load {
             result,
         })
     }
+}
+
+/// Returns where a function's body is in its module.
+pub(super) fn byte_range(body: &FunctionBody<'_>) -> Range<usize> {
+    let Range { start, end } = body.range();
+    start as usize..end as usize
 }

@@ -51,7 +51,7 @@ impl<'a> Selection<'a> {
         for function in program.defined_functions() {
             // A hash table calls its key comparison through a pointer, and only on a collision.
             let is_comparison = program.name(function).contains("hashbrown")
-                && program.body(function).range().len() < 160;
+                && program.body(function).as_bytes().len() < 160;
             if is_comparison || coverage.was_called(program.body(function))? {
                 worklist.push(function);
             }
@@ -125,7 +125,7 @@ impl<'a> Rules<'a> {
             if coverage.was_called(body)? {
                 continue;
             }
-            match body.range().len() < rules.limits[function as usize] {
+            match body.as_bytes().len() < rules.limits[function as usize] {
                 true => candidates.push((function, program.operators(function)?)),
                 false => rules.is_available[function as usize] = false,
             }

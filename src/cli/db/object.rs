@@ -134,7 +134,7 @@ fn format_earlier_revisions<'a>(rows: impl Iterator<Item = &'a Version>) -> Opti
         "earlier revisions: {} (see --revision N and --diff)",
         rows.join(", ")
     );
-    Some(line).filter(|_| !rows.is_empty())
+    (!rows.is_empty()).then_some(line)
 }
 
 fn fetch_decoded_values(

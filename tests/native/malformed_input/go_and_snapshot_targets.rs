@@ -79,7 +79,7 @@ pub(super) const SNAPSHOT_FILE_TARGET: FuzzTarget = FuzzTarget {
             "/tests/data/snapshots/etcd-3.5.1.db"
         );
         let mut bytes = fs::read(path).expect("a real snapshot");
-        for change in input.chunks_exact(4) {
+        for change in input.as_chunks::<4>().0 {
             let place = usize::from(change[0]) << 16 | usize::from(change[1]) << 8;
             let place = (place | usize::from(change[2])) % bytes.len().max(1);
             if place % 2 == 1 && change[3] == 7 {

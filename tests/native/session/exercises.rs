@@ -62,7 +62,7 @@ fn every_built_in_task_can_be_assigned_alone_without_its_solution() {
     for (file, text) in FILES.iter().filter(|(_, text)| text.contains("\ntask\n")) {
         let whole = parse(file, text).expect("a valid lesson");
         assert_eq!(extract_task(text, 0), None);
-        for step in whole.guided_steps().len()..whole.steps.len() {
+        for (step, task) in (whole.steps.iter().enumerate()).skip(whole.guided_steps().len()) {
             let text = without_solutions(&extract_task(text, step).expect("a task"));
             let mut lesson = parse("lesson", &text).expect(file);
             lesson.supply_programs(
@@ -79,8 +79,8 @@ fn every_built_in_task_can_be_assigned_alone_without_its_solution() {
                     .all(|line| line.text == "true" || line.text.starts_with("go run")),
                 "{file}"
             );
-            assert_eq!(assigned.expects, whole.steps[step].expects);
-            play::play_step(&mut session, &whole.steps[step]).expect(file);
+            assert_eq!(assigned.expects, task.expects);
+            play::play_step(&mut session, task).expect(file);
             assert_eq!(play::progress(&session, &lesson), [true], "{file}");
             count += 1;
         }

@@ -101,8 +101,11 @@ fn released_homework_is_graded_with_the_released_text() {
                 as_students_see_it(&grade.lesson_text),
                 grade.lesson_text.clone(),
             ];
-            let is_released =
-                |text| digests.contains(&format!("{:x}  {file}\n", Sha256::digest(text)));
+            let is_released = |text| {
+                let digest = Sha256::digest(text);
+                let hex = String::from_iter(digest.iter().map(|byte| format!("{byte:02x}")));
+                digests.contains(&format!("{hex}  {file}\n"))
+            };
             if !texts.iter().any(is_released) {
                 changed.push(file);
             }

@@ -11,6 +11,8 @@ mod history;
 pub use control::{CONTROL_SHELL, ControlQueue};
 pub use history::HistoryBudget;
 
+use std::convert::Infallible;
+
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use gateway::grpc::ResponsePart;
@@ -198,11 +200,11 @@ fn combined_output(report: &Report) -> String {
 /// The error that [`encode`] returns if a message can't be serialized.
 #[derive(Debug, thiserror::Error)]
 #[error("cannot encode the message")]
-pub struct EncodeError(#[source] postcard::Error);
+pub struct EncodeError(#[source] postcard::SerializerError<Infallible, Infallible>);
 
 /// Encodes [`PortRequest`] or [`PortEvent`] messages for the socket.
 pub fn encode(message: &impl Serialize) -> Result<Vec<u8>, EncodeError> {
-    postcard::to_allocvec(message).map_err(EncodeError)
+    postcard::to_vec(message).map_err(EncodeError)
 }
 
 /// Decodes a message from the socket. Returns `None` if the bytes are not a valid `T`.

@@ -311,8 +311,8 @@ pub(super) fn object_members(object: &[u8]) -> Vec<(String, &[u8])> {
     // A colon and a comma are both one byte, so an object splits like an array of alternating keys
     // and values.
     let flat = array_elements(object);
-    let pairs = flat.chunks_exact(2);
-    pairs.map(|pair| (unquote(pair[0]), pair[1])).collect()
+    let pairs = flat.as_chunks().0.iter();
+    pairs.map(|&[key, value]| (unquote(key), value)).collect()
 }
 
 /// Decodes a string literal that [`scan_value`] has validated. Invalid UTF-8 and unpaired

@@ -325,10 +325,8 @@ fn decode_hex(text: &[u8]) -> Vec<u8> {
     let digits = text.iter().filter(|byte| !byte.is_ascii_whitespace());
     let digits = digits.map_while(|digit| char::from(*digit).to_digit(16));
     let digits: Vec<u32> = digits.collect();
-    let pairs = digits.chunks_exact(2);
-    pairs
-        .map(|pairs| (pairs[0] * 16 + pairs[1]) as u8)
-        .collect()
+    let pairs = digits.as_chunks().0.iter();
+    pairs.map(|[high, low]| (high * 16 + low) as u8).collect()
 }
 
 /// Converts an `xxd` dump back to the original bytes, for `xxd -r`.

@@ -67,9 +67,12 @@ impl<'a> Page<'a> {
     }
 
     /// Iterates over the element headers, or returns `None` if they are not all loaded.
-    fn element_headers(self) -> Option<std::slice::ChunksExact<'a, u8>> {
+    fn element_headers(
+        self,
+    ) -> Option<impl DoubleEndedIterator<Item = &'a [u8]> + ExactSizeIterator + Clone> {
         let headers = self.bytes.get(PAGE_HEADER_BYTES..self.headers_end())?;
-        Some(headers.chunks_exact(ELEMENT_HEADER_BYTES))
+        let (headers, _) = headers.as_chunks::<ELEMENT_HEADER_BYTES>();
+        Some(headers.iter().map(|header| &header[..]))
     }
 
     /// Iterates over the child page IDs of a branch page, or returns `None` if the element headers

@@ -177,7 +177,7 @@ impl World {
 
     fn appended_entry(&self, member: usize, request: u64) -> Option<(usize, Index, Term)> {
         let raft = self.nodes[member].server()?.raft();
-        let log = Some(raft.log()).filter(|_| raft.role() == Role::Leader)?;
+        let log = (raft.role() == Role::Leader).then(|| raft.log())?;
         let entry = (log.committed().0..=log.last_index().0)
             .rev()
             .filter_map(|index| log.entry(Index(index)))

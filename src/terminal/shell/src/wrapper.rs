@@ -88,7 +88,7 @@ pub fn find_wrapped_command(words: &[&str]) -> Option<(usize, Vec<String>)> {
         let after_subcommand = subcommand.is_empty() && !wrapper.subcommand.is_empty();
         let is_interactive_flag = is_one_of(word, "-i") && after_subcommand;
         if *word == "--" {
-            return Some((index + 1, assignments)).filter(|_| subcommand.is_empty());
+            return subcommand.is_empty().then_some((index + 1, assignments));
         } else if word.starts_with('-') && word.len() > 1 {
             let value = words.get(index + 1);
             if is_one_of(word, "-e --env") && wrapper.subcommand == "exec" {

@@ -81,7 +81,7 @@ impl Layout {
                 }
             }
             LayoutCommand::ToggleMaximized(panel) => {
-                self.maximized = Some(panel).filter(|_| self.maximized != Some(panel));
+                self.maximized = (self.maximized != Some(panel)).then_some(panel);
             }
             LayoutCommand::Unmaximize => self.maximized = None,
             LayoutCommand::SelectTab(tab) => {

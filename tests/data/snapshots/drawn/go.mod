@@ -1,6 +1,6 @@
 module record
 
-go 1.26.8
+go 1.27
 
 require (
 	k8s.io/apimachinery v0.37.4

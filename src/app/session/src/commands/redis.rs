@@ -95,7 +95,7 @@ fn translate_multi_key(name: &str, rest: &[&str]) -> Option<String> {
     let join_commands =
         |lines: Vec<String>| (!lines.is_empty()).then(|| lines.join(" && etcdctl "));
     let put_pairs = |rest: &[&str], parent: &str| {
-        let lines = rest.chunks_exact(2);
+        let lines = rest.as_chunks::<2>().0.iter();
         join_commands(
             lines
                 .map(|lines| format!("put {parent}{} {}", lines[0], lines[1]))

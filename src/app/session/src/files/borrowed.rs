@@ -92,7 +92,7 @@ impl Borrowed {
         if digits.len() != 2 * SHA256_BYTES {
             return None;
         }
-        for (byte, pair) in digest.iter_mut().zip(digits.chunks_exact(2)) {
+        for (byte, pair) in digest.iter_mut().zip(digits.as_chunks::<2>().0) {
             *byte = u8::from_str_radix(str::from_utf8(pair).ok()?, 16).ok()?;
         }
         Some(digest)

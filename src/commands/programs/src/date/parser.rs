@@ -259,8 +259,7 @@ impl<'a> DateParser<'a> {
         } else {
             (count / 100, count % 100)
         };
-        self.items.zone_offset =
-            Some(sign * (hours * 3_600 + minutes * 60)).filter(|_| hours <= 24);
+        self.items.zone_offset = (hours <= 24).then(|| sign * (hours * 3_600 + minutes * 60));
         self.items.zone_offset.map(drop)
     }
 

@@ -232,11 +232,8 @@ fn build_grep(
         Some(Ok(lines)) => Ok(Some(lines)),
         None => Ok(None),
     };
-    let both = context([b'C', b'#'])?;
-    let around = [
-        context([b'B', b'B'])?.or(both),
-        context([b'A', b'A'])?.or(both),
-    ];
+    let both = context(*b"C#")?;
+    let around = [context(*b"BB")?.or(both), context(*b"AA")?.or(both)];
     let max_count = number(b'm').transpose().map_err(|_| "invalid max count")?;
     let names = |letter: &str| options.has_any(letter);
     let show = match () {

@@ -182,7 +182,7 @@ fn decode_change(
     Some((
         revision(key)?,
         pair.key.clone(),
-        Some(pair).filter(|_| !tombstone),
+        (!tombstone).then_some(pair),
     ))
 }
 

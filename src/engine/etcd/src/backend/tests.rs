@@ -190,10 +190,7 @@ fn corrupt_databases_produce_bbolt_error_messages() {
     };
     let error = |text: &str| Err(text.to_owned());
     assert_eq!(read(&|_| {}), Ok(()));
-    assert_eq!(
-        read(&|bytes| bytes.truncate(0)),
-        error("bad file descriptor")
-    );
+    assert_eq!(read(&|bytes| bytes.clear()), error("bad file descriptor"));
     assert_eq!(
         read(&|bytes| bytes.truncate(100)),
         error("invalid database")

@@ -170,5 +170,5 @@ pub(super) fn read_summary(log: &[u8]) -> Option<WalSummary> {
     }
     summary.has_entries_after_snapshot = last_index > summary.index;
     let is_valid = records.is_fully_read() && summary.member != 0 && !summary.voters.is_empty();
-    Some(summary).filter(|_| is_valid)
+    is_valid.then_some(summary)
 }

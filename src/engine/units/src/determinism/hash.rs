@@ -48,13 +48,10 @@ impl StateHash {
     /// Adds a byte string to the hash, prefixed with its length.
     pub fn bytes(&mut self, bytes: &[u8]) -> &mut Self {
         self.len(bytes.len());
-        let mut chunks = bytes.chunks_exact(8);
-        for chunk in &mut chunks {
-            let mut word = [0; 8];
-            word.copy_from_slice(chunk);
-            self.u64(u64::from_le_bytes(word));
+        let (words, rest) = bytes.as_chunks();
+        for word in words {
+            self.u64(u64::from_le_bytes(*word));
         }
-        let rest = chunks.remainder();
         if !rest.is_empty() {
             let mut word = [0; 8];
             word[..rest.len()].copy_from_slice(rest);

@@ -143,7 +143,7 @@ fn initial_state_for_file_data(header: Header, extra: &[u8]) -> ZipState {
         header,
         crc: Crc::new(),
         bytes_read: 0,
-        remaining: Some(remaining).filter(|_| !header.has_descriptor),
+        remaining: (!header.has_descriptor).then_some(remaining),
     })
 }
 

@@ -347,6 +347,7 @@ fn parse_bracket_expression(chars: &[char]) -> Option<(usize, GlobToken)> {
     }
 }
 
+#[allow(clippy::single_range_in_vec_init, reason = "these are lists of ranges")]
 fn posix_class_ranges(name: &str) -> Option<Vec<RangeInclusive<char>>> {
     Some(match name {
         "digit" => vec!['0'..='9'],

@@ -168,8 +168,8 @@ pub fn complete_member(release: Release, text: &str, offset: usize) -> Vec<(Stri
 /// Returns the syntax highlighting of Go source: the end offset and color of each span.
 pub fn syntax_highlight_spans(text: &str) -> Vec<(usize, u32)> {
     let numbers = send_editor_query(What::Colours, &[text]).numbers;
-    let pairs = numbers.chunks_exact(2);
-    pairs.map(|pairs| (pairs[0] as usize, pairs[1])).collect()
+    let pairs = numbers.as_chunks().0.iter();
+    pairs.map(|&[end, color]| (end as usize, color)).collect()
 }
 
 /// Returns a program's compile errors, worded as by Go's compiler, or an empty string. Messages

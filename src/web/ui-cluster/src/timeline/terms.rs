@@ -29,7 +29,7 @@ fn render_term_label(diagram: &TimelineDiagram<'_>, span: &TermSpan, y: f64) -> 
     let end = diagram.time_to_x(span.to.unwrap_or(diagram.view.end));
     let available_width = end - start - 16.0;
     let term = span.term.to_string();
-    let full_label = format!("{term} · {}", &span.leader);
+    let full_label = format!("{term} · {}", span.leader);
     let fits = |label: &String| text::sans_width(label, 11.5) <= available_width;
     let label = [full_label, term]
         .into_iter()

@@ -149,7 +149,7 @@ fn OpenPanel(
     }: &Props,
 ) -> Html {
     let (host, words, strings) = (&pane.host, pane.words, pane.words.explanations());
-    let own = Some(path.clone().with_what_if(None)).filter(|_| !path.is_edit());
+    let own = (!path.is_edit()).then(|| path.clone().with_what_if(None));
     let resolved = use_memo(own.clone(), |own| {
         host.read(|session| resolve(session, own.as_ref()?))
     });

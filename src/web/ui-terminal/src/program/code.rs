@@ -127,7 +127,7 @@ fn mark_lines(props: &Props, spots: &[u32]) -> Vec<LineMark> {
         };
         let next = debugging.effects.get(index as usize + 1);
         let is_last = next.is_none_or(|next| next.line != effect.line);
-        let why = Some(why).filter(|_| is_clickable && is_last && debugging.offers_why);
+        let why = (is_clickable && is_last && debugging.offers_why).then_some(why);
         change(effect.line, &|mark| {
             mark.notes
                 .extend([result.clone()].into_iter().chain(why.clone()));

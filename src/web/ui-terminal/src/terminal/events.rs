@@ -51,9 +51,10 @@ impl PromptEvents {
         self.props.host.set_typing(is_typing_command());
         let (parts, mut repair) = (self.field.text_around_selection(), None);
         if !browser::is_partly_loaded() {
-            let text = Some(self.field.text())
-                .filter(|_| self.aid.borrow().search.is_none())
-                .unwrap_or_default();
+            let text = match self.aid.borrow().search {
+                None => self.field.text(),
+                Some(_) => String::new(),
+            };
             repair = self.find_repair(&text);
             let text = repair.clone().map_or(text, |repair| repair.text);
             let is_command = self.props.kind == ShellKind::Etcdctl;

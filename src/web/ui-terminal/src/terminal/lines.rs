@@ -15,7 +15,7 @@ pub(super) fn unannounced_counts(rows: &[KeyedLine]) -> impl Iterator<Item = usi
     let is_output = |line: &Line| matches!(line.kind, LineKind::Out | LineKind::Err);
     let (mut burst_time, mut count) = (None, 0_usize);
     rows.iter().map(move |(_, line)| {
-        let time = Some(line.time).filter(|_| is_output(line));
+        let time = is_output(line).then_some(line.time);
         count = if time.is_some() && time == burst_time {
             count + 1
         } else {

@@ -106,7 +106,7 @@ mod tests {
         let next = [(LineKind::Command, "etcdctl get a")];
         assert_eq!(
             find_usage_ranges(&keyed_rows(&[&command[..], &error, &help, &next].concat())),
-            [2..=6]
+            std::slice::from_ref(&(2..=6))
         );
         assert!(find_usage_ranges(&keyed_rows(&[&command[..], &help, &next].concat())).is_empty());
     }

@@ -54,8 +54,7 @@ impl LevelScreen<'_> {
     }
 
     pub(super) fn render_current_values(&self) -> Option<Html> {
-        let session =
-            Some(self.game.session()).filter(|_| !self.game.puzzle().clients.is_empty())?;
+        let session = (!self.game.puzzle().clients.is_empty()).then(|| self.game.session())?;
         let store = &session
             .world()
             .node(session.best_informed_member())?

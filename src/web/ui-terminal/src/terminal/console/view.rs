@@ -59,7 +59,7 @@ impl Reducible for View {
             }
             Change::ToggleExpanded(id) => next.expanded.push(id),
             Change::ToggleActions(id) => {
-                next.open_entry = Some(id).filter(|_| next.open_entry != Some(id));
+                next.open_entry = (next.open_entry != Some(id)).then_some(id);
             }
             Change::Edit(id) => (next.edited_entry, next.open_entry) = (id, None),
             Change::Search(is_on) => next.is_searching = is_on,
