@@ -4,6 +4,7 @@
 #[doc(hidden)]
 pub use crate::compat::golang::*;
 use std::fmt::Write as _;
+use unicode_properties::{GeneralCategoryGroup, UnicodeGeneralCategory as _};
 
 /// Quotes a string like Go's `%q` before Go 1.19: printable characters are kept and all others are
 /// escaped.
@@ -67,15 +68,15 @@ fn quote_char(out: &mut String, character: char, quote: char) {
     }
 }
 
-/// Equivalent to Go's `unicode.IsPrint`. Rust's `escape_debug` uses the same table: it leaves a
-/// printable character unescaped as long as the character is not the first in its string.
+/// Equivalent to Go's `unicode.IsPrint`.
 fn is_printable(character: char) -> bool {
     if character.is_ascii() {
         return character == ' ' || character.is_ascii_graphic();
     }
-    let mut text = String::from("a");
-    text.push(character);
-    text.escape_debug().nth(1) == Some(character)
+    !matches!(
+        character.general_category_group(),
+        GeneralCategoryGroup::Separator | GeneralCategoryGroup::Other
+    )
 }
 
 /// Quotes a string like Go's `%#q`: in backquotes if possible, otherwise like `%q`.
@@ -343,7 +344,7 @@ mod tests {
             (b"\x01\x7f\xff", r#""\x01\u007f\xff""#),
             (b"a\nb\tc\r\x07\x08\x0b\x0c", r#""a\nb\tc\r\a\b\v\f""#),
             ("ключ 🦀".as_bytes(), "\"ключ 🦀\""),
-            ("a\u{301}".as_bytes(), "\"a\u{301}\""),
+            ("a\u{301}\u{3164}".as_bytes(), "\"a\u{301}\u{3164}\""),
             ("\u{200b}\u{a0}".as_bytes(), r#""\u200b\u00a0""#),
             ("\u{10ffff}".as_bytes(), r#""\U0010ffff""#),
             (b"it's", r#""it's""#),
