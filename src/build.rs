@@ -7,8 +7,9 @@ fn main() {
     println!("cargo::rerun-if-changed=src/build.rs");
     let variable = |name| env::var(name).unwrap_or_default();
     let out_dir = variable("OUT_DIR");
-    // `OUT_DIR` is `PROFILE_DIR/build/PACKAGE-HASH/out`.
-    if let Some(profile_dir) = Path::new(&out_dir).ancestors().nth(3)
+    // `OUT_DIR` is in `PROFILE_DIR/build`, at a depth that depends on Cargo's release.
+    let build_dir = (Path::new(&out_dir).ancestors()).find(|dir| dir.ends_with("build"));
+    if let Some(profile_dir) = build_dir.and_then(Path::parent)
         && variable("CARGO_CFG_TARGET_ARCH") == "wasm32"
         && variable("OPT_LEVEL") != "0"
     {
