@@ -165,7 +165,7 @@ fn mark_lines(props: &Props, spots: &[u32]) -> Vec<LineMark> {
 }
 
 /// Returns the place to scroll to, and a callback that moves the caret to a line and a column. The latest
-/// reason wins: opening a program, a lesson's highlight, a pause, or a failed attempt to run.
+/// reason wins: opening a program, a pause, a lesson's highlight, or a failed attempt to run.
 #[hook]
 fn use_reveal(props: &Props, spots: &[u32]) -> (Option<Reveal>, Callback<(u32, u32)>) {
     let (state, redraw) = (use_mut_ref(|| None::<Reveal>), use_force_update());
@@ -184,14 +184,15 @@ fn use_reveal(props: &Props, spots: &[u32]) -> (Option<Reveal>, Callback<(u32, u
     let show = |line: Option<u32>| line.into_iter().for_each(|line| reveal((line, 0), false));
     let (opening, spot) = (
         || first_call_line(&props.draft.text),
-        spots.first().copied(),
+        // A step's result is highlighted after the lines of its introduction.
+        spots.last().copied(),
     );
     use_memo(props.draft.name.clone(), |_| show(opening()));
-    use_memo(spot, |spot| show(*spot));
     use_memo(
         current_line(&props.debugging).filter(|_| props.debugging.is_paused),
         |line| show(*line),
     );
+    use_memo(spot, |spot| show(*spot));
     use_memo(props.draft.failed_runs, |count| {
         show(
             props

@@ -66,8 +66,7 @@ export async function resize(picture, kind, width, minHeight = 0) {
   }
   picture.querySelector(".program-head")?.setAttribute("style", "display: none");
   picture.querySelector(".log-picture")?.scrollTo({ left: 100_000 });
-  const highlight =
-    picture.querySelector("#program-spot") ?? [...picture.querySelectorAll(":is(td, tr)[data-spot]")].at(-1);
+  const highlight = [...picture.querySelectorAll(":is(td, tr, .code-line)[data-spot]")].at(-1);
   highlight?.scrollIntoView({ block: "nearest", inline: "nearest" });
   return height;
 }
