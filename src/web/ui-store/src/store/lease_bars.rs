@@ -86,9 +86,10 @@ impl StoreDiagram<'_> {
     /// has one. Otherwise it would be unclear which bar a label belongs to.
     pub(super) fn has_labels_above(&self) -> bool {
         let (layout, needed) = (self.layout, self.bar_height() + 20.0);
+        let expired = self.expired_lease().map(|(y, ..)| y);
         let has_gap = |y: &f64| {
             let is_free = |other: &f64| other >= y || y - other >= needed;
-            *y >= needed - 10.0 && layout.leases.iter().all(is_free)
+            *y >= needed - 10.0 && layout.leases.iter().chain(&expired).all(is_free)
         };
         layout.has_names_above
             || layout.pitch >= 68.0
@@ -182,12 +183,12 @@ impl StoreDiagram<'_> {
         }
     }
 
-    /// Renders an empty outline for the lease that just expired. It stays for a few seconds.
-    /// Returns `None` if none of the keys that the expiry deleted has a row.
-    fn render_expired_lease(&self, scale: LeaseScale) -> Option<Html> {
+    /// Returns the y coordinate and the letter of the lease that just expired, and a test for the rows
+    /// of its keys. Returns `None` if none of those keys has a row.
+    fn expired_lease(&self) -> Option<(f64, &str, impl Fn(&Row) -> bool)> {
         let (revision, letter) =
             latest_expiry(self.view).filter(|_| self.activity.has_recent_expiry)?;
-        let ended = |row: &Row| {
+        let ended = move |row: &Row| {
             let last = row.values.last();
             last.is_some_and(|value| value.end == Some((revision, Ending::Expired)))
         };
@@ -197,6 +198,12 @@ impl StoreDiagram<'_> {
             .take_while(|row| ended(row))
             .count();
         let y = self.layout.rows[first].midpoint(self.layout.rows[first + adjacent - 1]);
+        Some((y, letter, ended))
+    }
+
+    /// Renders an empty outline for the lease that just expired. It stays for a few seconds.
+    fn render_expired_lease(&self, scale: LeaseScale) -> Option<Html> {
+        let (y, letter, ended) = self.expired_lease()?;
         let label = Some((self.strings.lease_expired)(letter))
             .filter(|label| sans_width(label, LABEL_FONT) + 16.0 < scale.width)
             .unwrap_or_else(|| format!("{letter} {}", self.strings.expired));
