@@ -46,6 +46,7 @@ const SPARED_IN_SCRIPTS = {
   ".effects": "a property of our own objects",
   ".grow": "of a wasm memory or table, which every browser can grow",
   ".memory": "what a program exports",
+  ".performance": "the global object of that name, which the table does not list as a member",
   ".zip": "the end of a file name in a message",
   ".contentEditable = plaintext-only": "src/web/ui/src/embed/etcd-scope.js keeps the text plain by itself",
 };
