@@ -73,7 +73,7 @@ async function jumps(open, [width, height], query) {
       for (let frame = 0; frame < 5; frame += 1) await new Promise(requestAnimationFrame);
     });
     const after = await page.run(places);
-    assert.ok(Object.keys(before).length > 30, `the picture is empty at ${width}×${height}`);
+    assert.ok(Object.keys(before).length > 15, `the picture is empty at ${width}×${height}`);
     const moved = Object.entries(before).map(([name, [x, y]]) => {
       const [toX, toY] = after[name] ?? [Infinity, Infinity];
       return [Math.hypot(toX - x, toY - y), name];

@@ -12,13 +12,13 @@ const WORDS = {
     explanation: "Your explanation", save: "Save lab sheet", class: "Grade book",
     files: "Open files…", all: /2 of 2 checked, 1 with problems/,
     solved: /^Solved · seconds taken: \d+$/,
-    open: /^Not solved yet · unmet goals: \d/, course: "Lessons",
+    open: /^Not solved yet · unmet goals: \d/,
   },
   zh: {
     student: "你的名字", begin: "开始", handIn: "提交", again: "再试一次",
     explanation: "你的解释", save: "保存实验单", class: "成绩册",
     files: "打开文件…", all: /2 \/ 2 份，1 份有问题/, solved: /^已解决 · 用时（秒）: \d+$/,
-    open: /^尚未解决 · 未达成的目标: \d/, course: "课程",
+    open: /^尚未解决 · 未达成的目标: \d/,
   },
 };
 
@@ -61,7 +61,6 @@ const handed = (lang, viewport) => async (browser, base) => {
   await visitor.until(async () => words.solved.test(await result.innerText()), "it is forgotten");
 
   const teacher = await Visitor.open(browser, base, { mode: "workbench", lang, viewport });
-  if (viewport) await teacher.button(words.course).last().click();
   await teacher.openLessons();
   await teacher.button(words.class).last().click();
   const dialog = teacher.byTestId("grade-book");

@@ -154,7 +154,9 @@ async function ownParts(browser, base) {
   assert.deepEqual([await other.page.locator(".learn-member").count(), await down()], [5, 0]);
   await lecturer.press("PageDown");
   assert.equal(await down(), 1);
+  await other.printed(/^OK$/);
   await lecturer.enter("sim kill infra3");
+  await other.printed("infra3 killed");
   assert.match((await lecturer.press("PageDown")).text, /Make a write succeed/);
   await lecturer.press("PageUp");
   assert.equal(await down(), 2, "Page Up lost the presenter's command");

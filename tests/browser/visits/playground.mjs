@@ -79,7 +79,7 @@ async function olderAddresses(browser, base) {
   await isWorkbench(learner);
   await learner.health("revision", /r2/);
   await learner.leave();
-  for (const address of [`#${link.split("#")[1]}`, "?view=leases", "?lesson=leases&view=story", "?members=5"]) {
+  for (const address of [`#${link.split("#")[1]}`, "?view=leases", "?members=5"]) {
     const other = await Learner.open(browser, base);
     await other.page.goto("about:blank");
     await other.page.goto(base + address);
@@ -87,6 +87,10 @@ async function olderAddresses(browser, base) {
     await other.loaded();
     await other.leave();
   }
+  // Lessons have one layout.
+  const student = await Learner.open(browser, base, { query: "&lesson=leases&view=story" });
+  await student.atStep(1);
+  await student.leave();
 }
 
 async function ownStagedLesson(browser, base) {
