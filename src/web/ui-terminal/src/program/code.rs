@@ -188,8 +188,9 @@ fn use_reveal(props: &Props, spots: &[u32]) -> (Option<Reveal>, Callback<(u32, u
         spots.last().copied(),
     );
     use_memo(props.draft.name.clone(), |_| show(opening()));
+    // A lesson's clock stops after every command, which must not scroll away from its highlight.
     use_memo(
-        current_line(&props.debugging).filter(|_| props.debugging.is_paused),
+        current_line(&props.debugging).filter(|_| props.debugging.is_paused && spot.is_none()),
         |line| show(*line),
     );
     use_memo(spot, |spot| show(*spot));
