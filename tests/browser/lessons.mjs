@@ -118,9 +118,9 @@ export class Student extends Learner {
       for (const selector of Object.keys(wanted)) {
         if (![...before, ...after].includes(selector)) problem(`${selector} is not in view`);
       }
-      // A step that opens an explanation has its highlights in the picture on the first tab.
-      if (Object.keys(results).length && (await this.page.locator(".pictures .sequence:visible").count()))
-        await this.page.locator(".picture-tabs button").first().click();
+      // If an explanation has replaced the step's picture, the highlights are on the first tab.
+      const tabs = this.page.locator(".pictures:has(.sequence) .picture-tabs button:visible");
+      if (Object.keys(results).length && (await tabs.count())) await tabs.first().click();
       const shownResults = await this.marksInView(results);
       for (const selector of Object.keys(results)) {
         if (!shownResults.includes(selector)) problem(`the result ${selector} is not in view`);
