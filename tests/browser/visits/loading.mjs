@@ -1,10 +1,8 @@
 // The app while its code is still downloading, or cannot be downloaded (docs/architecture.md).
 
 import assert from "node:assert/strict";
-import { readdirSync, statSync } from "node:fs";
 
 import { watchedPage } from "../browser.mjs";
-import { distPath } from "../build.mjs";
 import { installTraps, serveFaulty, trapNow } from "../faulty-host.mjs";
 import { Learner } from "../learn.mjs";
 import { allowError, expectError } from "../page-errors.mjs";
@@ -242,20 +240,11 @@ const redeploy = (browser) =>
     assert.equal(await page.evaluate(() => window.etcdscope.state().revision), 2);
   });
 
-/** Chrome compiles at most 8 MiB synchronously. With a larger module, the call throws and takes effect later (docs/faq.md). */
 const synchronousApi = (browser) =>
   visit(browser, { rest: ["stall"] }, { blockingRequests: 1 }, async (page) => {
     await page.waitForResponse(/patch/);
     await page.evaluate(() => window.etcdscope.exec("etcdctl put city paris"));
-    const fork = page.evaluate(() => window.etcdscope.fork("other").branch);
-    const complete = readdirSync(distPath()).find((file) => /^etcdscope-[\da-f]+_bg\.wasm$/.test(file));
-    if (statSync(distPath(complete)).size <= 8 * 1024 * 1024) {
-      assert.equal(await fork, "other");
-    } else {
-      await assert.rejects(fork, /has not finished loading/);
-      await page.waitForFunction(() => window.etcdscope.fetch);
-      assert.equal(await page.evaluate(() => window.etcdscope.position().branch), "other");
-    }
+    assert.equal(await page.evaluate(() => window.etcdscope.fork("other").branch), "other");
     assert.equal(await page.evaluate(() => window.etcdscope.state().revision), 2);
   });
 
@@ -397,7 +386,7 @@ export const visits = [
   ["loading: a stalled download is retried", stallIsRetried, full],
   ["loading: a share link survives failed requests, and keeps what is typed", typingWhileLinkLoads],
   ["loading: after a redeploy, a reload keeps the session and the waiting command", redeploy],
-  ["loading: an early synchronous API call takes effect", synchronousApi, full],
+  ["loading: a synchronous API method blocks, and returns its result", synchronousApi, full],
   ["loading: a module over 8 MiB loads, and works with the legacy API", largeModule],
   ["loading: random input is neither lost nor repeated", randomInput(1, 2), { replay: true }],
   ["loading: more random input is neither lost nor repeated", randomInput(3, 12), { ...full, replay: true }],

@@ -14,6 +14,7 @@ import {
 import { notice } from "./notice.js";
 import { applyPatch } from "./patch.js";
 import { ResumableApp } from "./resumable.js";
+import { instantiateSynchronously } from "./synchronous.js";
 
 /**
  * @typedef {Record<string, (...args: any[]) => any>} Api
@@ -67,7 +68,7 @@ export class ModuleLoader {
   #app;
   /** Aborted once the app runs on the complete module. */
   #loading = new AbortController();
-  /** The next larger module, if it has arrived and is not in use yet. @type {{bytes: BufferSource, isComplete: boolean} | undefined} */
+  /** The next larger module, if it has arrived and is not in use yet. @type {{bytes: Uint8Array<ArrayBuffer>, isComplete: boolean} | undefined} */
   #larger;
   #first;
   #endHeadStart = () => {};
@@ -173,15 +174,12 @@ export class ModuleLoader {
     this.#hooks.onComplete();
   }
 
-  /**
-   * The last resort, for a synchronous API method that is called before `etcdscope.fetch` exists. It fails in Chrome
-   * if the module is larger than 8 MiB.
-   */
+  /** The last resort, for a synchronous API method that is called before `etcdscope.fetch` exists. */
   #resumeBlocking() {
     try {
       while (this.#app?.isPaused) {
         const { bytes, isComplete } = this.#larger ?? { bytes: downloadBlocking(this.#url), isComplete: true };
-        this.#moveTo(new WebAssembly.Instance(new WebAssembly.Module(bytes), this.#app.imports), isComplete);
+        this.#moveTo(instantiateSynchronously(bytes, this.#app.imports), isComplete);
       }
     } catch (cause) {
       throw new Error("etcdscope has not finished loading. The call will take effect once it has.", { cause });
