@@ -21,13 +21,19 @@ const LEARN_WINDOWS = [
   ["(min-height: 800px)", [363, 539], [606, 559]],
   ["all", [343, 352], [573, 372]],
 ];
+/** The same for the playground's store. A narrow one asks for another height, which moves the cluster below it. */
+const PLAYGROUND_WINDOWS = [
+  ["(min-width: 720px) and (max-width: 944px) and (orientation: landscape)", [460, 100]],
+  ["all"],
+];
+const MEASURED = [".store-body", ".learn-cluster > div"];
 
 const later = setTimeout;
 /** The app's timers without a delay. No time passes, so that every build draws the same. */
 const dueTimers = [];
 
 /** What belongs to a browser, as far as the program asks for it before anything has happened. */
-function browser(language, asked, mode = "workbench") {
+function browser(language, asked, mode) {
   const { window, document } = parseHTML(`<!doctype html><html data-mode="${mode}"><body></body></html>`);
   const listeners = {};
   const observers = [];
@@ -99,28 +105,21 @@ async function startApp(dist, glue, name) {
   await drawn();
 }
 
-/** The Learn view's first screen, with its changes for each window. */
-async function learnPictureIn(language, dist, glue) {
-  const { document, observers } = browser(language, () => false, "learn");
-  await startApp(dist, glue, `learn-${language}`);
-  const tags = document.body.innerHTML;
+/** The first screen of a mode, with its changes for each window. A window without sizes has none. */
+async function pictureIn(mode, windows, language, dist, glue) {
+  const { document, observers } = browser(language, () => false, mode);
+  await startApp(dist, glue, `${mode}-${language}`);
+  const markup = () => document.body.innerHTML.replaceAll(" style=", " data-style=");
+  const tags = markup();
   const shapes = [];
-  for (const [query, ...sizes] of LEARN_WINDOWS) {
-    for (const [nth, selector] of [".store-body", ".learn-cluster > div"].entries()) {
-      const [width, height] = sizes[nth];
-      observers[0].hears([{ target: document.querySelector(selector), contentRect: { width, height } }]);
+  for (const [query, ...sizes] of windows) {
+    for (const [nth, [width, height]] of sizes.entries()) {
+      observers[0].hears([{ target: document.querySelector(MEASURED[nth]), contentRect: { width, height } }]);
       await drawn();
     }
-    shapes.push([query, changes(tags, document.body.innerHTML)]);
+    shapes.push([query, sizes.length ? changes(tags, markup()) : []]);
   }
   return { tags, shapes };
-}
-
-/** The playground with every message. Its drawings are scaled to fit until the app has loaded. */
-async function workbenchPictureIn(language, dist, glue) {
-  const { document } = browser(language, () => false);
-  await startApp(dist, glue, language);
-  return { tags: document.body.innerHTML.replaceAll(" style=", " data-style="), shapes: [["all", []]] };
 }
 
 /** The pictures in every language, as src/web/ui/src/first.js takes them. */
@@ -131,8 +130,8 @@ export async function pictures(dist, glue) {
   const { now } = Date;
   Date.now = () => 0;
   for (const language of LANGUAGES) {
-    learn[language] = await learnPictureIn(language, dist, glue);
-    workbench[language] = await workbenchPictureIn(language, dist, glue);
+    learn[language] = await pictureIn("learn", LEARN_WINDOWS, language, dist, glue);
+    workbench[language] = await pictureIn("workbench", PLAYGROUND_WINDOWS, language, dist, glue);
   }
   Date.now = now;
   globalThis.setTimeout = later;
