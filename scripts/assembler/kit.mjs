@@ -41,6 +41,7 @@ function collectFiles(dist) {
       .replace(/<link[^>]*rel="?manifest[^>]*>/, "")
       .replace(/(?<=<nav data-lessons[^>]*>)[^]*?(?=<\/section>)/g, "</nav>")
       .replace(/<link[^>]*rel="?canonical[^>]*>/, "")
+      .replace("data-modules='{", '$&"starters":["embed"],')
       .replace("<head>", '$&<meta name="robots" content="noindex">'),
     "package.json": `${JSON.stringify({ name: NAME, version, description, license, files: ["**"] }, null, 2)}\n`,
   };

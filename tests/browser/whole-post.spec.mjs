@@ -188,6 +188,24 @@ test("embed: phones neither capitalize nor correct the editable code", async ({ 
   server.close();
 });
 
+test(
+  "kit: its app explains a put and opens the Go editor, with no missing file",
+  { tag: "@full" },
+  async ({ page }) => {
+    const server = await host({ "/etcdscope/": unpackKit() });
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await page.goto(`${server.url}etcdscope/block.html?lang=en&mode=playground`);
+    await page.locator("[data-rest=here]").waitFor();
+    await page.locator("#command").fill("etcdctl put a 1");
+    await page.keyboard.press("Enter");
+    await page.locator(".entry", { hasText: "OK" }).locator(".entry__why").click();
+    await expect(page.getByTestId("why")).toContainText("2 of 3 voting members");
+    await page.goto(`${server.url}etcdscope/block.html?lang=en&scene=go-tutorial`);
+    await expect(page.locator(".cm-line", { hasText: "cli.Put(" })).toBeVisible();
+    server.close();
+  },
+);
+
 test("whole post: the kit checks a post", async ({ page }) => {
   const server = await host({ "/etcdscope/": unpackKit() });
   await page.goto(`${server.url}etcdscope/`);
