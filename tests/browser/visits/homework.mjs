@@ -38,10 +38,17 @@ async function assignAndCollect(browser, base) {
   await teacher.page.locator("[popovertarget=assign]").first().waitFor();
   assert.deepEqual(await violations(teacher.page), []);
   const reader = await Student.open(browser, base);
-  await reader.page.goto(await copyLink(teacher, "Copy practice link"));
+  const practice = await copyLink(teacher, "Copy practice link");
+  await reader.page.goto(practice);
   await reader.finishStep();
   assert.equal(await reader.byTestId("homework").count(), 0);
   await reader.leave();
+  const withoutQuery = await Student.open(browser, base);
+  await withoutQuery.page.goto(base + new URL(practice).hash);
+  await withoutQuery.finishStep();
+  await withoutQuery.page.goto(`${base}#lesson-v1,abcd`);
+  await withoutQuery.page.getByRole("alert").getByText("This lesson link is incomplete").first().waitFor();
+  await withoutQuery.leave();
   await teacher.button("Assign as homework").click();
   const assignment = await copyLink(teacher);
 

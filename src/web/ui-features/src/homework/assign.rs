@@ -19,12 +19,11 @@ use ui_base::{
     i18n::Strings,
     platform::{
         announce, clipboard,
-        route::{Mode, Param, Route, Screen},
+        route::{LESSON_PREFIX, Mode, Param, Route, Screen},
     },
 };
 
 const CUSTOM_LESSON: &str = "custom";
-const FRAGMENT_PREFIX: &str = "#lesson-";
 const HIDDEN_ANSWERS: &str = "hidden";
 const DIALOG_ID: &str = "assign";
 
@@ -69,7 +68,7 @@ pub(crate) fn url_hides_answers() -> bool {
 
 async fn with_lesson_text(url: String, text: &str) -> Option<String> {
     let fragment = share::encode_fragment(text.as_bytes()).await?;
-    Some(format!("{url}{FRAGMENT_PREFIX}{fragment}"))
+    Some(format!("{url}{LESSON_PREFIX}{fragment}"))
 }
 
 /// Returns the link that opens a teacher's lesson for practice.
@@ -82,7 +81,7 @@ pub(crate) async fn own_lesson_link(text: &str) -> Option<String> {
 pub(crate) async fn lesson_in_fragment() -> Option<Result<String, ()>> {
     let fragment = Route::current().fragment()?;
     Some(
-        share::decode_fragment(fragment.strip_prefix(FRAGMENT_PREFIX)?)
+        share::decode_fragment(fragment.strip_prefix(LESSON_PREFIX)?)
             .await
             .ok_or(()),
     )

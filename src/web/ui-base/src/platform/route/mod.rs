@@ -22,6 +22,9 @@ pub const HOMEWORK_PREFIX: &str = "#homework-";
 /// Precedes the compressed text in the link of a lab sheet.
 pub const SHEET_PREFIX: &str = "#sheet-";
 
+/// Precedes the compressed text in the link of a custom lesson.
+pub const LESSON_PREFIX: &str = "#lesson-";
+
 /// The query string and the fragment of a URL.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Route {

@@ -1,6 +1,6 @@
 //! The screens that have a URL, and their conversion to and from a [`Route`].
 
-use super::{Mode, Param, Route};
+use super::{LESSON_PREFIX, Mode, Param, Route};
 
 /// What the app shows. Stages and steps count from 0 here, and from 1 in a URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -95,6 +95,7 @@ impl Route {
             .or_else(|| self.get(Param::Sheet).map(Screen::Sheet))
             .or_else(|| self.index(Param::Stage).map(|stage| Screen::Tour { stage }))
             .unwrap_or_else(|| match self.get(Param::Mode).as_deref() {
+                _ if self.fragment.starts_with(LESSON_PREFIX) => Screen::Custom,
                 _ if self.has(Param::Work) => Screen::MyWork,
                 _ if self.has(Param::Door) => Screen::Catalog,
                 _ if self.has(Param::Gallery) => Screen::Gallery,

@@ -61,3 +61,14 @@ fn every_screen_survives_printing_and_parsing_and_keeps_the_settings() {
         );
     }
 }
+
+#[test]
+fn a_lesson_link_needs_no_query_but_homework_takes_precedence() {
+    let screen = |url| Route::parse(url).screen();
+    assert_eq!(screen("#lesson-v1,abc"), Screen::Custom);
+    assert_eq!(screen("?mode=playground#lesson-v1,abc"), Screen::Custom);
+    assert_eq!(
+        screen("?homework=custom#lesson-v1,abc"),
+        Screen::Homework("custom".to_owned())
+    );
+}
