@@ -236,8 +236,8 @@ async function reach(browser, base) {
     const [at, nth] = await page.evaluate(() => {
       const it = document.activeElement;
       window.seen ??= new Map([[document.body, 0]]);
-      // A log entry gets a new element each time it scrolls into view.
-      const key = it.matches(".log-cell") ? it.dataset.testid : it;
+      // A log entry gets a new element each time it scrolls into view, and the time bar's buttons with each rewind.
+      const key = it.matches(".log-cell") ? it.dataset.testid : it.matches(".time-bar__state button") ? it.textContent : it;
       if (!window.seen.has(key)) window.seen.set(key, window.seen.size);
       return [window.seen.get(key), it.dataset.reach];
     });
