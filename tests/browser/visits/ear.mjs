@@ -18,7 +18,7 @@ async function opens(browser, base) {
     .first().waitFor();
   const words = await ear.words(1);
   const told = words.filter((it) => it.startsWith("polite"));
-  assert.ok(told.length <= 2 && !words.some((it) => it.includes("%")), words.join("\n"));
+  assert.ok(told.length <= 2 && !words.some((it) => /%|Revision/.test(it)), words.join("\n"));
   await ear.visitor.leave();
 }
 

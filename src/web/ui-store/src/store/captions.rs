@@ -23,9 +23,10 @@ pub(super) fn short_key(key: &[u8]) -> String {
 }
 
 /// Returns what screen readers get instead of the diagram. While that shows a previewed store, they keep
-/// the description of the real one.
+/// the description of the real one. The last write of a newly opened session is not announced, because it has not
+/// just happened.
 #[hook]
-pub(super) fn use_descriptions(diagram: &StoreDiagram<'_>, is_real: bool) -> Html {
+pub(super) fn use_descriptions(diagram: &StoreDiagram<'_>, session_id: u32, is_real: bool) -> Html {
     let descriptions = use_mut_ref(Html::default);
     if is_real {
         // A console announces an expiry itself.
@@ -39,7 +40,7 @@ pub(super) fn use_descriptions(diagram: &StoreDiagram<'_>, is_real: bool) -> Htm
             <>
                 { diagram.render_accessible_table() }
                 // The app announces events itself, whichever tab is open.
-                if diagram.followed.is_none() { <Announcement text={change} cause={AnnouncementKind::Event} /> }
+                if diagram.followed.is_none() { <Announcement key={session_id} text={change} cause={AnnouncementKind::Event} /> }
                 <Announcement text={diagram.selection_summary()} />
             </>
         };

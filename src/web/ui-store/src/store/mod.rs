@@ -151,14 +151,12 @@ fn StoreContent(props: &StoreContentProps) -> Html {
     let (strings, tab) = (pane.words.store(), props.store.tab.as_ref());
     let has_own_inspector = tab.is_none() && !props.store.is_playground;
     // A puzzle's pictures show one session after another in the same step.
-    let handle = use_diagram_state(
-        presentation,
-        if has_own_inspector {
-            0
-        } else {
-            props.store_stamp.0
-        },
-    );
+    let session_id = if has_own_inspector {
+        0
+    } else {
+        props.store_stamp.0
+    };
+    let handle = use_diagram_state(presentation, session_id);
     let state = handle.state.borrow().clone();
     let selection =
         selection::use_selection(pane, has_own_inspector, presentation.map(|step| step.step));
@@ -233,7 +231,7 @@ fn StoreContent(props: &StoreContentProps) -> Html {
     let (hidden_rows, on_scroll) =
         scrolling::use_scrolling(&diagram, layout.clone(), &body, zoom * scale, size);
 
-    let descriptions = captions::use_descriptions(&diagram, addition.is_none());
+    let descriptions = captions::use_descriptions(&diagram, session_id, addition.is_none());
 
     let title = presentation
         .and_then(|step| step.compared.as_ref())
