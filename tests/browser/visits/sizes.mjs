@@ -389,7 +389,7 @@ async function now(browser, base) {
   const watched = await watchedPage(browser, base, { mode: "workbench" });
   const visitor = new Visitor(watched, "en", base);
   await watched.page.goto(link);
-  await visitor.settled();
+  await visitor.notice().getByText("Shared session.").waitFor();
   await visitor.showTab("time");
   const label = visitor.page.locator(".now span");
   await label.waitFor();
