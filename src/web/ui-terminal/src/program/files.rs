@@ -172,7 +172,7 @@ impl FileControls<'_> {
                     <optgroup label={strings.program().examples}>{ for examples.into_iter().map(option) }</optgroup>
                     <optgroup label={strings.program().from_lessons}>{ for from_lessons.into_iter().map(option) }</optgroup>
                 </select></Field>
-                <Button variant={Variant::Quiet} onclick={new}>
+                <Button variant={Variant::Quiet} is_unavailable={draft.text == NEW_PROGRAM_TEMPLATE} onclick={new}>
                     { strings.program().new }
                 </Button>
             </>
