@@ -12,8 +12,19 @@ const OPTIONS = {
   firefox: { channel: "moz-firefox" },
 };
 
+/**
+ * Playwright 1.66 sets the color scheme of every new context with a command that Firefox ESR 153 lacks, and has no option
+ * to leave it out. These tests set no color scheme.
+ */
+function skipMediaEmulation(browser) {
+  const session = browser._connection.toImpl(browser)._browserSession;
+  const send = session.send.bind(session);
+  session.send = async (method, params) => (method === "emulation.setMediaFeaturesOverride" ? {} : send(method, params));
+}
+
 export async function startPlaywright(executablePath, engine) {
   const browser = await playwright[engine].launch({ executablePath, ...OPTIONS[engine] });
+  if (engine === "firefox") skipMediaEmulation(browser);
   return { open: (size) => open(browser, size), close: () => browser.close() };
 }
 
