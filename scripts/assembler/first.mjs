@@ -21,12 +21,14 @@ const LEARN_WINDOWS = [
   ["(min-height: 800px)", [363, 539], [606, 559]],
   ["all", [343, 352], [573, 372]],
 ];
-/** The same for the playground's store. A narrow one asks for another height, which moves the cluster below it. */
+/** Windows that the playground is drawn for. In the first range, the store is below its narrow width of 520 px
+    (src/web/ui-store/src/store/layout.rs), and needs a different height. Other windows use the default sizes. */
 const PLAYGROUND_WINDOWS = [
   ["(min-width: 720px) and (max-width: 944px) and (orientation: landscape)", [460, 100]],
   ["all"],
 ];
-const MEASURED = [".store-body", ".learn-cluster > div"];
+/** The store and cluster pictures, in the order of a window's sizes. */
+const PICTURE_SELECTORS = [".store-body", ".learn-cluster > div"];
 
 const later = setTimeout;
 /** The app's timers without a delay. No time passes, so that every build draws the same. */
@@ -105,7 +107,7 @@ async function startApp(dist, glue, name) {
   await drawn();
 }
 
-/** The first screen of a mode, with its changes for each window. A window without sizes has none. */
+/** The first screen of a mode, with its markup changes for each window that lists sizes. */
 async function pictureIn(mode, windows, language, dist, glue) {
   const { document, observers } = browser(language, () => false, mode);
   await startApp(dist, glue, `${mode}-${language}`);
@@ -114,7 +116,7 @@ async function pictureIn(mode, windows, language, dist, glue) {
   const shapes = [];
   for (const [query, ...sizes] of windows) {
     for (const [nth, [width, height]] of sizes.entries()) {
-      observers[0].hears([{ target: document.querySelector(MEASURED[nth]), contentRect: { width, height } }]);
+      observers[0].hears([{ target: document.querySelector(PICTURE_SELECTORS[nth]), contentRect: { width, height } }]);
       await drawn();
     }
     shapes.push([query, sizes.length ? changes(tags, markup()) : []]);
