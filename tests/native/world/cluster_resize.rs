@@ -2,8 +2,11 @@
 
 use etcdscope::{
     etcd::api::{self, Error, Request, Response},
-    sim::{Config, Exit, Fault, FaultError, MembershipState, Power, ProcessFault, World},
-    units::{Micros, NodeId},
+    sim::{
+        Config, Delay, Exit, Fault, FaultError, LinkFault, MembershipState, Power, ProcessFault,
+        World,
+    },
+    units::{InputFormat, Micros, NodeId},
 };
 
 use super::{
@@ -303,6 +306,43 @@ fn new_member_can_reuse_the_machine_of_a_removed_member() {
     advance_secs(&mut world, 3);
     assert_running_members_agree(&world);
     call_endpoint(&mut world, "127.0.0.1:32379", put_request("a", "1")).expect("the same address");
+}
+
+/// Adds a learner, removes it and adds another, before infra3 hears of any of that. Returns the
+/// number of machines after infra3 has caught up.
+fn count_machines_after_catching_up(format: InputFormat) -> usize {
+    let mut world = settled_world(Config::tutorial());
+    world.set_input_format(format);
+    let what = LinkFault::Delay(Delay {
+        base: Micros::from_ms(600),
+        spread: Micros::ZERO,
+    });
+    world
+        .fault(&Fault::Link {
+            from: 0,
+            to: 2,
+            what,
+        })
+        .expect("the link exists");
+    // The pause makes infra3 apply the changes one at a time.
+    let mut change = |request| {
+        world.advance_to(world.now() + Micros::from_ms(100));
+        call_endpoint(&mut world, FIRST_ENDPOINT, request)
+    };
+    let removed = added_member_id(change(add_request(4, true)));
+    change(remove_request(removed)).expect("removed");
+    let new = added_member_id(change(add_request(5, true)));
+    advance_secs(&mut world, 3);
+    assert_running_members_agree(&world);
+    assert_eq!(member_id(&world, 3), new);
+    world.nodes().len()
+}
+
+#[test]
+fn lagging_member_does_not_bring_back_a_removed_member() {
+    assert_eq!(count_machines_after_catching_up(InputFormat::default()), 4);
+    // Older scripts may refer to the extra machine.
+    assert_eq!(count_machines_after_catching_up(InputFormat::V8), 5);
 }
 
 #[test]

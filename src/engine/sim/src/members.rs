@@ -10,7 +10,7 @@ use super::{
     node::ClusterBootstrap,
     normalized_host_port,
 };
-use units::{Micros, NodeId};
+use units::{InputFormat, Micros, NodeId};
 
 /// The maximum number of machines in a simulation, including those of removed members.
 pub const MACHINES_MAX: usize = 16;
@@ -62,6 +62,11 @@ impl World {
         };
         if let Some(index) = self.member_index(id) {
             return self.update_waiting_peer_url(index, peer_url);
+        }
+        // A member that is catching up can apply the addition of a member that is long gone.
+        let knows_it_is_gone = |node: &Node| node.is_member() && node.state().removed.contains(&id);
+        if self.input_format >= InputFormat::V9 && self.nodes().any(knows_it_is_gone) {
+            return;
         }
         let Some(index) = self.machine_for_new_member(&peer_url) else {
             return;

@@ -57,7 +57,8 @@
 //! can be copied, and can use all members.
 //!
 //! In version 9, the header can make cut links stall. Clients choose and change members as real ones
-//! do, and members handle forwarded lease requests and full or slow disks as etcd does.
+//! do, and members handle forwarded lease requests and full or slow disks as etcd does. A member
+//! that catches up no longer gives a machine to one that was removed.
 
 mod config;
 mod contents;
