@@ -308,7 +308,7 @@ fn new_member_can_reuse_the_machine_of_a_removed_member() {
     call_endpoint(&mut world, "127.0.0.1:32379", put_request("a", "1")).expect("the same address");
 }
 
-/// Adds a learner, removes it and adds another, before infra3 hears of any of that. Returns the
+/// Adds a learner, removes it and adds another, before infra3 receives these changes. Returns the
 /// number of machines after infra3 has caught up.
 fn count_machines_after_catching_up(format: InputFormat) -> usize {
     let mut world = settled_world(Config::tutorial());

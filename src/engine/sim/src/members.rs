@@ -63,9 +63,10 @@ impl World {
         if let Some(index) = self.member_index(id) {
             return self.update_waiting_peer_url(index, peer_url);
         }
-        // A member that is catching up can apply the addition of a member that is long gone.
-        let knows_it_is_gone = |node: &Node| node.is_member() && node.state().removed.contains(&id);
-        if self.input_format >= InputFormat::V9 && self.nodes().any(knows_it_is_gone) {
+        // A lagging member can apply an addition after others have applied the later removal. The
+        // removed member must not get a machine again.
+        let applied_removal = |node: &Node| node.is_member() && node.state().removed.contains(&id);
+        if self.input_format >= InputFormat::V9 && self.nodes().any(applied_removal) {
             return;
         }
         let Some(index) = self.machine_for_new_member(&peer_url) else {

@@ -57,8 +57,8 @@
 //! can be copied, and can use all members.
 //!
 //! In version 9, the header can make cut links stall. Clients choose and change members as real ones
-//! do, and members handle forwarded lease requests and full or slow disks as etcd does. A member
-//! that catches up no longer gives a machine to one that was removed.
+//! do, and members handle forwarded lease requests and full or slow disks as etcd does. A removed
+//! member stays removed when a lagging member applies its earlier `member add`.
 
 mod config;
 mod contents;
