@@ -15,24 +15,7 @@
 //! | Analyze a real etcd snapshot | [`database`] |
 //!
 //! `docs/architecture.md` describes the layers, follows one `put` through the code, and lists where
-//! to make a change.
-//!
-//! # Upgrading from commit `474a7b4b`
-//!
-//! A program that compiles against commit `2926b7da` or a later release keeps compiling. Between
-//! `474a7b4b` and `2926b7da`, the types below gained fields or variants. Add the new fields to your
-//! struct literals, `..` to your struct patterns, and a `_` arm to your matches. The table uses the
-//! old names, which remain as deprecated aliases where a type was renamed.
-//!
-//! | Crate | Structs with new fields | Enums with new variants |
-//! |---|---|---|
-//! | `article` | `PlannedCommand` | |
-//! | `ctl` | `Launch` | `Effect` |
-//! | `database` | `KeyRow`, `Members`, `Report` | `Answer`, `Ask`, `Sort` |
-//! | `etcd` | `Flags`, `api::Metrics` | `Input` |
-//! | `proof` | | `Ask`, `Property` |
-//! | `session` | `Entry`, `Head`, `Input`, `Lesson`, `Step` | `Expect`, `Happening`, `Objection`, `Outside`, `Wrong` |
-//! | `units` | `ClientConn` | |
+//! to make a change. The API is not stable.
 
 pub use ::{
     article, ctl, database, etcd, export, forms, gateway, gocompiler, gomachine, goprogram,

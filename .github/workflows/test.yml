@@ -38,9 +38,6 @@ jobs:
       pages: read
     steps:
       - uses: actions/checkout@v6
-        with:
-          # scripts/check-api reads the commit of the last release.
-          fetch-depth: 0
       # The runner's user owns both directories, and git and Firefox refuse that when they run as root.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE" && chown root "$HOME"
       - uses: actions/setup-go@v6
@@ -69,7 +66,7 @@ jobs:
       - if: matrix.job == 'lint'
         run: scripts/lint
       - if: matrix.job == 'native'
-        run: scripts/test tooling unit native oracle ${{ env.TEST_TIER == 'full' && 'api examples' || '' }}
+        run: scripts/test tooling unit native oracle ${{ env.TEST_TIER == 'full' && 'examples' || '' }}
       # Without Pages, the tests still run, and only the publish job fails.
       - id: pages
         if: matrix.job == 'site' && github.ref == 'refs/heads/main'

@@ -31,7 +31,6 @@ mod raft_rejection_causes;
 mod raft_scenarios;
 mod random_sessions;
 mod redis;
-mod released_api;
 mod session;
 mod shell;
 mod snapshot_fixtures;

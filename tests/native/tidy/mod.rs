@@ -1,7 +1,6 @@
 //! Repository-wide checks: source conventions and the layering of crates.
 
 mod browser_apis;
-mod compat;
 pub(crate) mod layers;
 mod rules;
 mod test_targets;
