@@ -22,9 +22,6 @@ const FURTHEST_SCRIPT: &str = ".session";
 /// Set if the teacher's link asks not to mark right answers. It outlasts discarded answers.
 const HIDES_ANSWERS: &str = ".unmarked";
 
-/// Starts the keys that hold an earlier student's work. No lesson's record starts with it.
-pub(super) const KEPT_MARK: char = '@';
-
 /// More steps than a lesson file can have. It bounds the memory for a damaged record.
 const MAX_STEPS: usize = 10_000;
 
@@ -155,21 +152,6 @@ impl Answers {
         Key::Homework(&record_name(lesson)).set("discarded");
         for suffix in [ATTEMPT_ID, HINTS, FURTHEST_STEPS, FURTHEST_SCRIPT] {
             Key::Homework(&(record_name(lesson) + suffix)).set("");
-        }
-    }
-
-    /// Discards every assignment and lab sheet in this browser, for the next student at a shared computer.
-    pub(super) fn discard_all() {
-        for name in Key::Homework("").suffixes() {
-            let suffixes = [ATTEMPT_ID, HINTS, FURTHEST_STEPS, FURTHEST_SCRIPT];
-            if name.ends_with(HIDES_ANSWERS) || name.starts_with(KEPT_MARK) {
-                continue;
-            }
-            let is_record = !suffixes.iter().any(|suffix| name.ends_with(suffix));
-            Key::Homework(&name).set(if is_record { "discarded" } else { "" });
-        }
-        for name in Key::Sheet("").suffixes() {
-            Key::Sheet(&name).remove();
         }
     }
 

@@ -3,7 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{Answers, set_aside};
+use super::Answers;
 use crate::{
     homework::version::LessonVersion,
     i18n::FeatureStrings as _,
@@ -142,7 +142,6 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
     let strings = bar.words.teaching();
     // The file and the link get the same time, so that they are the same submission.
     let (time, is_confirming) = (use_state(browser::unix_time), use_state_eq(|| false));
-    let is_storage_full = use_state_eq(|| false);
     let student_id = use_state_eq(|| Key::StudentId.text());
     let on_id = {
         let student_id = student_id.setter();
@@ -175,25 +174,10 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
                 .with_attempt_id(answers.attempt_id()),
         ),
     };
-    let discard = |is_everything: bool| {
+    let discard = {
         let (version, on_discard) = (bar.version(), bar.on_discard.clone());
-        let is_puzzle = bar.puzzle.is_some();
-        let (name, is_storage_full) = (name.clone(), is_storage_full.setter());
         move |event| {
-            if is_everything && !name.is_empty() && !set_aside::keep_work(&name) {
-                return is_storage_full.set(true);
-            }
             version.iter().for_each(Answers::discard);
-            if is_everything {
-                Answers::discard_all();
-                // A puzzle begins its next attempt when it reopens.
-                version
-                    .iter()
-                    .filter(|_| !is_puzzle)
-                    .for_each(Answers::begin);
-            }
-            Key::StudentName.set("");
-            Key::StudentId.set("");
             browser::toggle_popover(DIALOG_ID);
             on_discard.emit(event);
         }
@@ -205,7 +189,6 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
                 <input type="text" autocomplete="off" maxlength={Submission::NAME_MAX.to_string()}
                     aria-label={strings.student_id} placeholder={strings.student_id} value={(*student_id).clone()} oninput={on_id} />
             </Field>
-            { render_kept_work_offer(bar, name).unwrap_or_default() }
             <p><b>{ progress }</b></p>
             <p>{ strings.hand_in_about }</p>
             { buttons }
@@ -214,11 +197,7 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
                 <Notice tone={Tone::Caution}>
                     <div class="stack">
                         <p>{ strings.discard_about }</p>
-                        <div class="inline inline--wrap">
-                            <Button onclick={discard(false)}>{ strings.confirm_discard }</Button>
-                            <Button onclick={discard(true)}>{ if name.is_empty() { strings.discard_all } else { strings.next_student } }</Button>
-                        </div>
-                        if *is_storage_full { <p>{ strings.cannot_keep }</p> }
+                        <Button onclick={discard}>{ strings.confirm_discard }</Button>
                     </div>
                 </Notice>
             }
@@ -227,20 +206,6 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
             </Button>
         </>
     }
-}
-
-/// Offers a student who returns to a shared computer their earlier answers.
-fn render_kept_work_offer(bar: &Props, name: &str) -> Option<Html> {
-    let (strings, student, version) = (bar.words.teaching(), name.to_owned(), bar.version());
-    let onclick = bar.on_discard.reform(move |event| {
-        set_aside::restore_work(&student);
-        version.iter().for_each(Answers::begin);
-        browser::toggle_popover(DIALOG_ID);
-        event
-    });
-    set_aside::has_kept_work(name).then(|| html! {
-        <Notice><p>{ strings.kept_work }{ " " }<Button size={Size::Small} {onclick}>{ strings.restore_work }</Button></p></Notice>
-    })
 }
 
 fn render_buttons(bar: &Props, homework: &Homework) -> Html {

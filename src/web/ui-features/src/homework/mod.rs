@@ -4,7 +4,6 @@
 mod answers;
 mod assign;
 mod hand_in;
-mod set_aside;
 pub mod version;
 
 pub use answers::Answers;

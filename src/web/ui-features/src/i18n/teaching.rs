@@ -79,15 +79,8 @@ ui_base::texts! {
         "Files often can't be saved in this app's browser, so send the link or the text.",
         "这个应用的内置浏览器常常无法保存文件，请发送链接或文本。";
     discard: &'static str = "Discard my answers…", "放弃我的答案…";
-    discard_about: &'static str =
-        "Discarded answers can't be restored. “Next student” starts this homework again, and keeps all of your homework under the name above.",
-        "放弃的答案无法恢复。选“换下一位学生”会重新开始这份作业，并把你的所有作业保存在上面的姓名下。";
-    next_student: &'static str = "Next student: keep my homework for later", "换下一位学生：保留我的作业";
-    cannot_keep: &'static str = "This browser's storage is full, so nothing was changed. Hand in first.", "浏览器的存储空间已满，没有做任何改动。请先提交作业。";
-    kept_work: &'static str = "This computer has earlier homework under this name.", "这台电脑上保存着这个姓名之前的作业。";
-    restore_work: &'static str = "Replace the current answers with it", "用它替换当前的答案";
+    discard_about: &'static str = "Discarded answers can't be restored.", "放弃的答案无法恢复。";
     confirm_discard: &'static str = "Yes, discard this homework", "确认放弃这份作业";
-    discard_all: &'static str = "Next student: discard my unnamed homework", "换下一位学生：放弃未署名的作业";
     keep_answers: &'static str = "Keep my answers", "保留我的答案";
 
     add_links: &'static str = "Add", "添加";
