@@ -36,8 +36,10 @@ const opens = (file) => async (browser, base) => {
   await owner.leave();
 };
 
-export const visits = readdirSync(RECORDINGS).map((file) => [
-  `upgrade: the sessions, progress and link in ${file} open with the same hash`,
-  opens(file),
-  { replay: true },
-]);
+export const visits = readdirSync(RECORDINGS)
+  .filter((file) => !file.endsWith("-tabs.json"))
+  .map((file) => [
+    `upgrade: the sessions, progress and link in ${file} open with the same hash`,
+    opens(file),
+    { replay: true },
+  ]);

@@ -7,6 +7,7 @@
 
 import { serve } from "../../../scripts/server.mjs";
 import { launch } from "../../browser/browser.mjs";
+import { codeEditor } from "../../browser/editor.mjs";
 import { LEVELS, Puzzler, levelText, solutionOf } from "../../browser/puzzles.mjs";
 
 const [server, browser] = [await serve(process.argv[2]), await launch()];
@@ -28,7 +29,7 @@ for (const name of LEVELS) {
     await user.stars(3);
     await user.button("Break the other two").click();
     await user.button("Write your own fix").click();
-    await page.locator("#program-text").fill(patches[right].match(/(?<=^\| ).*/gm).join("\n"));
+    await codeEditor(page, "Source code").fill(patches[right].match(/(?<=^\| ).*/gm).join("\n"));
     await page.waitForFunction((key) => JSON.parse(localStorage[key]).code, `etcdscope.puzzle.${name}`);
   }
   await user.tab("Puzzles").click();
