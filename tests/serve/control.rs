@@ -20,8 +20,7 @@ impl TestServer {
 
     /// Returns the status line and the rest of the response to `GET /recording`.
     fn recording(&self) -> (String, String) {
-        let response = self.request(3, "GET /recording", "");
-        response.expect("the control port responds")
+        self.control("GET", "/recording", "")
     }
 }
 
@@ -64,9 +63,7 @@ async fn stop_command_returns_once_another_member_leads() {
     let server = TestServer::start_headless();
     let follower = server.connect(1).await;
     assert_eq!(put_revision(&server.connect(0).await, 1).await, Ok(2));
-    let (_, status) = server
-        .request(3, "POST /", "sim stop leader && echo stopped")
-        .expect("the control port responds");
+    let (_, status) = server.control("POST", "/", "sim stop leader && echo stopped");
     assert!(status.contains("stopped"), "{status}");
     assert!(
         Connection::open(server.ports[0]).await.is_err(),
@@ -128,7 +125,9 @@ fn command_ends_when_its_client_disconnects() {
     let command = "etcdctl lock gate";
     let mut client = TcpStream::connect(("127.0.0.1", server.ports[3])).expect("the port is open");
     let head = format!("Host: localhost\r\nContent-Length: {}", command.len());
-    write!(client, "POST / HTTP/1.1\r\n{head}\r\n\r\n{command}").expect("the request is written");
+    let path = server.control_path();
+    write!(client, "POST {path} HTTP/1.1\r\n{head}\r\n\r\n{command}")
+        .expect("the request is written");
     assert!((0..10_000).any(|_| server.recording().1.contains(command)));
     drop(client);
     server.run_command("etcdctl put gate open");

@@ -15,6 +15,7 @@ use hyper::{Request, client::conn::http2};
 use hyper_util::rt::{TokioExecutor, TokioIo};
 use prost::Message;
 
+mod access;
 mod control;
 mod differential;
 mod guide;
@@ -57,6 +58,21 @@ impl TestServer {
             startup_output,
             ports,
         }
+    }
+
+    /// Returns the path of the control URL, which is the access key.
+    fn control_path(&self) -> &str {
+        let mut lines = self.startup_output.lines();
+        let url = lines.find_map(|line| line.strip_prefix("control http://"));
+        let path = url.and_then(|url| url.get(url.find('/')?..));
+        path.expect("the server prints the control URL")
+    }
+
+    /// Sends a request with the access key to the control port. `path` follows the key.
+    fn control(&self, method: &str, path: &str, body: &str) -> (String, String) {
+        let request = format!("{method} {}{path}", self.control_path());
+        let response = self.request(3, &request, body);
+        response.expect("the control port responds")
     }
 
     /// Sends an HTTP request to the port at index `port_index`. Returns the status line and the
@@ -110,9 +126,7 @@ impl TestServer {
 
     /// Sends a command to the control port and asserts that it succeeds.
     fn run_command(&self, command: &str) {
-        let (status, rest) = self
-            .request(3, "POST /", command)
-            .expect("the control port responds");
+        let (status, rest) = self.control("POST", "", command);
         assert!(status.ends_with("200 OK"), "{command}: {status} {rest}");
     }
 
@@ -148,7 +162,7 @@ fn frozen_member_accepts_connections_but_responds_only_after_thaw() {
     let mut stream =
         TcpStream::connect(("127.0.0.1", server.ports[2])).expect("the connection is accepted");
     stream
-        .write_all(b"GET /version HTTP/1.1\r\nHost: a\r\n\r\n")
+        .write_all(b"GET /version HTTP/1.1\r\nHost: localhost\r\n\r\n")
         .expect("the request is buffered");
     stream
         .set_read_timeout(Some(Duration::from_millis(300)))
@@ -249,28 +263,13 @@ async fn grpc_put_is_served_and_saved_in_the_recording() {
     let response = PutResponse::decode(&response[5..]).expect("the body is a PutResponse");
     assert_eq!(response.header.map(|header| header.revision), Some(2));
 
-    let (_, recording) = server
-        .request(3, "GET /visit", "")
-        .expect("the control port responds");
+    let (_, recording) = server.control("GET", "/visit", "");
     let script = recording
         .split_once("\r\n\r\n")
         .expect("the response has headers and a body")
         .1;
     let replayed = session::Session::from_script(script).expect("the recording replays");
     assert_eq!(replayed.cluster().revision, 2);
-}
-
-#[test]
-fn control_port_rejects_foreign_origin_or_host() {
-    let server = TestServer::start_headless();
-    let other = "Host: localhost\r\nOrigin: http://a.example";
-    for headers in [other, "Host: a.example:2378", "Host: 127.0.0.1.a.example"] {
-        for request in ["POST /", "GET /visit"] {
-            let response = server.request_with_headers(headers, 3, request, "sim kill infra1");
-            let (status, _) = response.expect("the server responds");
-            assert!(status.contains("403"), "{headers}: {request}: {status}");
-        }
-    }
 }
 
 #[test]
@@ -284,7 +283,7 @@ fn connection_over_the_limit_is_closed_and_others_keep_working() {
     assert!(is_closed, "it is served");
     let mut first = connections.swap_remove(0);
     first
-        .write_all(b"GET /version HTTP/1.1\r\nHost: a\r\n\r\n")
+        .write_all(b"GET /version HTTP/1.1\r\nHost: localhost\r\n\r\n")
         .expect("the first connection is still open");
     first.read_exact(&mut [0; 8]).expect("the server responds");
 }
@@ -337,10 +336,8 @@ fn legacy_and_current_flag_names_configure_the_same_cluster() {
         let file = format!("{directory}/serve{record}-{}.txt", std::process::id());
         let flags = ["--headless", settings, "release=3.5", record, &file];
         let mut server = TestServer::start_with_flags(&flags);
-        for route in ["GET /visit", "GET /recording"] {
-            let (_, script) = server
-                .request(3, route, "")
-                .expect("the control port responds");
+        for route in ["/visit", "/recording"] {
+            let (_, script) = server.control("GET", route, "");
             assert!(script.contains("release=3.5"), "{route}: {script}");
         }
         let signal = Command::new("kill")

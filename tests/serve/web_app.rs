@@ -100,15 +100,12 @@ fn cluster_is_unavailable_until_the_web_app_is_open() {
     let (server, key) = start_with_web_app();
     let member = std::net::TcpStream::connect(("127.0.0.1", server.ports[MEMBER_PORT_INDEX]));
     assert!(member.is_err());
-    let response = server.request(3, "POST /", "sim kill infra1");
-    let (response, text) = response.expect("the server responds");
+    let (response, text) = server.control("POST", "", "sim kill infra1");
     assert!(
         response.contains("422") && text.contains("no page is open"),
         "{text}"
     );
-    let visit = server
-        .request(3, "GET /visit", "")
-        .expect("the server responds");
+    let visit = server.control("GET", "/visit", "");
     assert!(visit.0.contains("503"), "{}", visit.0);
     assert!(
         !text.contains(&key) && !visit.1.contains(&key),

@@ -6,20 +6,21 @@ use std::path::PathBuf;
 ///
 /// The members listen on 127.0.0.1, on etcd's usual ports. By default, the cluster runs in a
 /// browser tab, where you can watch your client's requests and inject faults. With `--headless`, it
-/// runs in this process, for tests. The server prints `ready` once it has started.
+/// runs in this process, for tests. The server prints its URLs, and then `ready`. The examples have
+/// the `control` URL, which contains an access key, in `$CONTROL`.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   # Start a cluster for tests
   etcdscope serve --headless --fast
   # Kill its leader through the control API
-  curl -d 'sim kill leader' 127.0.0.1:2378
+  curl -d 'sim kill leader' $CONTROL
   # Fast-forward the simulation by ten minutes
-  curl -d 'sim run 10m' 127.0.0.1:2378
+  curl -d 'sim run 10m' $CONTROL
   # Replace the cluster with an empty, healthy one
-  curl -d 'sim reset' 127.0.0.1:2378
+  curl -d 'sim reset' $CONTROL
   # Save a recording of the session, which you can open in the web app
-  curl 127.0.0.1:2378/recording > session.txt")]
+  curl $CONTROL/recording > session.txt")]
 pub(crate) struct Args {
     /// Run the cluster in this process, without a browser
     #[arg(long, conflicts_with_all = ["app_port", "app_dir", "public_url"])]
@@ -45,7 +46,8 @@ pub(crate) struct Args {
     /// port
     #[arg(long, alias = "control", value_name = "PORT", default_value_t = 2378)]
     pub(crate) control_port: u16,
-    /// On SIGINT or SIGTERM, save a recording of the session to this file. The web app can open it
+    /// On SIGINT or SIGTERM, save a recording of the session to this file. The web app can open it.
+    /// An existing file is replaced only if it is a recording
     #[arg(long, alias = "visit", value_name = "FILE")]
     pub(crate) record: Option<PathBuf>,
 

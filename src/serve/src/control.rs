@@ -1,19 +1,16 @@
 //! The HTTP control API, which runs commands such as `sim kill infra1` and serves the session's
 //! recording.
 //!
-//! It listens only on localhost. It rejects requests from web pages, which browsers mark with an
-//! `Origin` header.
+//! Every path starts with the access key, so the URL that the server prints is all that a client
+//! needs. Requests from web pages, which browsers mark with an `Origin` header, are rejected.
 
-use std::convert::Infallible;
+use std::{convert::Infallible, sync::Arc};
 
 use bytes::Bytes;
 use futures_util::{FutureExt as _, TryFutureExt as _};
 use http_body_util::{BodyExt, Full, Limited};
 use hyper::{
-    Method, Request, Response, StatusCode,
-    body::Incoming,
-    header::{HOST, ORIGIN},
-    server::conn::http1,
+    Method, Request, Response, StatusCode, body::Incoming, header::ORIGIN, server::conn::http1,
     service::service_fn,
 };
 use hyper_util::rt::TokioIo;
@@ -21,7 +18,9 @@ use server_protocol::{MemberPortStatus, is_reset_command};
 use tokio::{net::TcpListener, sync::oneshot};
 use tracing::{debug, info, warn};
 
-use crate::{connection, flags, member::Members, pending::SessionRequest};
+use crate::{
+    access::has_foreign_host, connection, flags, member::Members, pending::SessionRequest,
+};
 
 /// The maximum size of a posted command.
 const MAX_BODY_BYTES: usize = 1 << 20;
@@ -29,11 +28,12 @@ const MAX_BODY_BYTES: usize = 1 << 20;
 /// The response header that carries the exit code of the last command.
 const EXIT_CODE_HEADER: &str = "x-exit-code";
 
-pub(crate) async fn listen(listener: TcpListener, members: Members) {
+pub(crate) async fn listen(listener: TcpListener, members: Members, key: Arc<str>) {
     loop {
         let (stream, peer) = connection::accept(&listener, "control").await;
-        let members = members.clone();
-        let service = service_fn(move |request| handle_request(members.clone(), request));
+        let (members, key) = (members.clone(), Arc::clone(&key));
+        let service =
+            service_fn(move |request| handle_request(members.clone(), Arc::clone(&key), request));
         let served = http1::Builder::new().serve_connection(TokioIo::new(stream), service);
         let served = served.map_err(anyhow::Error::new);
         tokio::spawn(served.map(move |result| connection::log_closed(peer, result)));
@@ -42,9 +42,10 @@ pub(crate) async fn listen(listener: TcpListener, members: Members) {
 
 async fn handle_request(
     members: Members,
+    key: Arc<str>,
     request: Request<Incoming>,
 ) -> Result<Response<Full<Bytes>>, Infallible> {
-    let (status, text, exit_code) = route_request(&members, request).await;
+    let (status, text, exit_code) = route_request(&members, &key, request).await;
     debug!(%status, exit_code, "finished a control request");
     let mut response = Response::new(Full::from(text));
     *response.status_mut() = status;
@@ -58,14 +59,20 @@ async fn handle_request(
 
 async fn route_request(
     members: &Members,
+    key: &str,
     request: Request<Incoming>,
 ) -> (StatusCode, String, Option<i32>) {
     let reject = |status, reason: &str| (status, format!("{reason}\n"), None);
-    if request.headers().contains_key(ORIGIN) || !has_localhost_host_header(&request) {
+    if request.headers().contains_key(ORIGIN) || has_foreign_host(&request) {
         let reason = "the control API only accepts requests from localhost, and not from web pages";
         return reject(StatusCode::FORBIDDEN, reason);
     }
-    match (request.method(), request.uri().path()) {
+    let path = request.uri().path().strip_prefix('/');
+    let Some(path) = path.and_then(|path| path.strip_prefix(key)) else {
+        let reason = "access denied: use the control URL that etcdscope-serve printed at startup";
+        return reject(StatusCode::FORBIDDEN, reason);
+    };
+    match (request.method(), path) {
         (&Method::GET, "/recording" | "/visit") => {
             let (sender, receiver) = oneshot::channel();
             members.session.send(SessionRequest::GetRecording(sender));
@@ -76,7 +83,7 @@ async fn route_request(
                 Err(_) => shutting_down_response(),
             }
         }
-        (&Method::POST, "/") => {
+        (&Method::POST, "" | "/") => {
             let body = Limited::new(request.into_body(), MAX_BODY_BYTES)
                 .collect()
                 .await;
@@ -96,10 +103,10 @@ async fn route_request(
                 Err(_) => shutting_down_response(),
             }
         }
-        (&Method::GET, "/") => (StatusCode::OK, flags::help(), None),
+        (&Method::GET, "" | "/") => (StatusCode::OK, flags::help(), None),
         _ => reject(
             StatusCode::NOT_FOUND,
-            "not found. Use POST / to run a command, or GET /recording to download the session.",
+            "not found. POST a command to the control URL, or add /recording to download the session.",
         ),
     }
 }
@@ -151,15 +158,6 @@ async fn run_command(
     }
     members.wait_until_synced().await;
     Ok(result)
-}
-
-/// Whether the `Host` header is `127.0.0.1` or `localhost`. This guards against DNS rebinding, in
-/// which a website points its own domain at the loopback address.
-pub(crate) fn has_localhost_host_header(request: &Request<Incoming>) -> bool {
-    let host = request.headers().get(HOST);
-    let host = host.and_then(|host| host.to_str().ok()).unwrap_or_default();
-    let name = host.split_once(':').map_or(host, |(name, _)| name);
-    ["127.0.0.1", "localhost"].contains(&name)
 }
 
 fn shutting_down_response() -> (StatusCode, String, Option<i32>) {

@@ -110,7 +110,7 @@ impl HttpCall {
     }
 }
 
-fn text_response(status: StatusCode, text: &str) -> Response<Body> {
+pub(crate) fn text_response(status: StatusCode, text: &str) -> Response<Body> {
     let body = Full::from(format!("{text}\n")).map_err(Into::into);
     let mut response = Response::new(body.boxed_unsync());
     *response.status_mut() = status;

@@ -6,7 +6,9 @@ use std::{error::Error, net::SocketAddr, pin::Pin, sync::Arc, time::Duration};
 use anyhow::anyhow;
 use bytes::Bytes;
 use http_body_util::combinators::UnsyncBoxBody;
-use hyper::{Request, Response, body::Incoming, header::CONTENT_TYPE, service::service_fn};
+use hyper::{
+    Request, Response, StatusCode, body::Incoming, header::CONTENT_TYPE, service::service_fn,
+};
 use hyper_util::{
     rt::{TokioExecutor, TokioIo},
     server::conn::auto::Builder,
@@ -20,6 +22,7 @@ use tokio::{
 use tracing::{debug, warn};
 
 use crate::{
+    access::{has_foreign_host, has_foreign_origin},
     connection::log_closed,
     grpc, http,
     member::{Member, is_same_process},
@@ -113,6 +116,12 @@ async fn handle_request(
     let content_type = request.headers().get(CONTENT_TYPE);
     let is_grpc = content_type
         .is_some_and(|content_type| content_type.as_bytes().starts_with(b"application/grpc"));
+    // gRPC clients put any name in `:authority`. A browser's POST always has an `Origin`.
+    let is_grpc_call = is_grpc && request.method() == hyper::Method::POST;
+    if has_foreign_origin(&request) || !is_grpc_call && has_foreign_host(&request) {
+        let reason = "the Origin and Host headers must name localhost or 127.0.0.1";
+        return Ok(http::text_response(StatusCode::FORBIDDEN, reason));
+    }
     Ok(match is_grpc {
         true => grpc::serve(connection, request).await?,
         false => http::serve(connection, request).await?,

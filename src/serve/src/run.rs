@@ -1,7 +1,6 @@
 //! Starts the listeners and the session of `etcdscope-serve`, and saves the recording on shutdown.
 
 use std::{
-    fs,
     io::{self, Write as _},
     net::TcpListener as Bound,
     process::ExitCode,
@@ -9,7 +8,7 @@ use std::{
     thread,
 };
 
-use anyhow::{Context as _, Result, anyhow, bail};
+use anyhow::{Result, anyhow, bail};
 use clap::Parser as _;
 use server_protocol::MemberPortStatus;
 use session::script;
@@ -20,12 +19,13 @@ use tokio::{
 use tracing::warn;
 
 use crate::{
-    control,
+    access, control,
     engine::Engine,
     flags::{self, AppConfig, Cli, ServerConfig},
     logging,
     member::Members,
     pending::{PendingRequests, SessionRequest},
+    record,
     session_handle::SessionHandle,
     tab::TabBridge,
     web_app::{self, WebAppServer},
@@ -81,6 +81,10 @@ fn bind_port(port: u16, flag: &str) -> Result<(Bound, u16)> {
 // One thread for the network is enough, and is faster than several that wake each other up.
 #[tokio::main(flavor = "current_thread")]
 async fn serve(mut options: ServerConfig) -> Result<()> {
+    if let Some(path) = &options.record {
+        record::check_destination(path)?;
+    }
+    let key = access::generate_key()?;
     let mut listeners = Vec::new();
     for (port, member) in options.ports.iter().zip(&mut options.cluster.members) {
         let (bound, port) = bind_port(*port, "--ports")?;
@@ -96,7 +100,7 @@ async fn serve(mut options: ServerConfig) -> Result<()> {
         Some(app) => {
             // Member ports stay closed until a browser tab runs the cluster.
             listeners.clear();
-            start_with_web_app(app, &options.cluster, options.is_custom)?
+            start_with_web_app(app, &options.cluster, options.is_custom, key.clone())?
         }
     };
     let members = Members {
@@ -107,12 +111,12 @@ async fn serve(mut options: ServerConfig) -> Result<()> {
         listeners: watch::Sender::default(),
     };
     tokio::spawn(members.clone().listen(listeners));
-    tokio::spawn(control::listen(control, members));
+    tokio::spawn(control::listen(control, members, key.as_str().into()));
 
     for member in member_configs {
         print(format!("{}  {}\n", member.name, member.client_url));
     }
-    print(format!("control http://127.0.0.1:{control_port}\n"));
+    print(format!("control http://127.0.0.1:{control_port}/{key}\n"));
     if let Some(url) = url {
         print(format!("open    {url}\n"));
     }
@@ -125,7 +129,7 @@ async fn serve(mut options: ServerConfig) -> Result<()> {
         if exit_code != 0 {
             bail!("{}: {}", path.display(), script.trim_end());
         }
-        fs::write(&path, script).with_context(|| path.display().to_string())?;
+        record::save(&path, &script)?;
     }
     Ok(())
 }
@@ -153,10 +157,10 @@ fn start_with_web_app(
     options: AppConfig,
     config: &sim::Settings,
     is_custom: bool,
+    secret: String,
 ) -> Result<Backend> {
     let (listener, port) = bind_port(options.port, "--app-port")?;
     let listener = TcpListener::from_std(listener)?;
-    let secret = generate_secret()?;
     let mut url = format!("http://127.0.0.1:{port}/?key={secret}");
     if is_custom {
         url.push_str("&world=");
@@ -183,13 +187,6 @@ fn start_with_web_app(
     };
     tokio::spawn(web_app::listen(listener, Arc::new(server)));
     Ok((session, members, Some(url)))
-}
-
-/// Generates a random 128-bit secret, in hexadecimal.
-fn generate_secret() -> Result<String> {
-    let mut bytes = [0; 16];
-    getrandom::fill(&mut bytes).map_err(anyhow::Error::msg)?;
-    Ok(bytes.iter().map(|byte| format!("{byte:02x}")).collect())
 }
 
 /// Percent-encodes every byte except ASCII letters and digits, for use in a URL.

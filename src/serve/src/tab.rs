@@ -65,7 +65,7 @@ impl TabBridge {
         else {
             return self.pending.close_all();
         };
-        // The URL must not be repeated here: it contains the key, and anyone can use the control API.
+        // The URL contains the key, so it stays out of output that tests may log.
         let message = "no page is open: to start the cluster, open the URL that etcdscope-serve \
                        printed at startup\n";
         self.pending

@@ -23,8 +23,8 @@ use tower_http::services::ServeDir;
 use tracing::warn;
 
 use crate::{
+    access::has_foreign_host,
     connection,
-    control::has_localhost_host_header,
     websocket::{self, Socket},
 };
 
@@ -70,7 +70,7 @@ impl WebAppServer {
     }
 
     async fn handle_request(self: Arc<Self>, request: Request<Incoming>) -> Response<Body> {
-        if !has_localhost_host_header(&request) {
+        if has_foreign_host(&request) {
             return text_response(
                 StatusCode::FORBIDDEN,
                 "the app is only available at localhost or 127.0.0.1",

@@ -96,7 +96,9 @@ impl Cluster {
                     server.ports[3],
                     format!("sim {command} infra{}", member + 1),
                 );
-                let request = tokio::spawn(async move { http::post(port, "/", &[], &line).await });
+                let path = server.control_path().to_owned();
+                let request =
+                    tokio::spawn(async move { http::post(port, &path, &[], &line).await });
                 if signal != Signal::Stop {
                     let response = request.await.expect("the task does not panic");
                     assert_eq!(response.map(|response| response.status), Ok(200));
