@@ -1,10 +1,14 @@
 //! `etcdscope export`: converts a session script to another format.
 
-use std::{fs, process::ExitCode};
+use std::{path::Path, process::ExitCode};
 
 use anyhow::{Result, anyhow};
 
-use super::{failure, lesson, output, text};
+use super::{
+    failure, lesson,
+    new_file::{self, Readers},
+    output, text,
+};
 use crate::{
     export::{PageStrings, Strings},
     proof::harness::recorded,
@@ -13,14 +17,15 @@ use crate::{
 
 /// Export a saved session as a shell script, Go program, HTML page or snapshot
 ///
-/// If the session refers to a snapshot file, that file must be in the same directory as SCRIPT.
+/// If the session refers to a snapshot file, that file must be in the same directory as SCRIPT. An
+/// existing FILE is never overwritten, and a snapshot gets mode 0600.
 #[derive(clap::Args)]
 #[command(after_help = "\
 Examples:
   # Repeat a session's commands against a real etcd
   etcdscope export sh session.txt replay.sh
   # Save the session's final data as a snapshot that etcdutl can restore
-  etcdscope export db session.txt snapshot.db")]
+  etcdscope export db session.txt exported.db")]
 pub(super) struct Args {
     /// The output format
     format: Format,
@@ -50,7 +55,11 @@ pub(super) fn run(args: &Args) -> ExitCode {
     match &args.file {
         None => output::stdout(bytes),
         Some(path) => {
-            if let Err(error) = fs::write(path, bytes) {
+            let readers = match args.format {
+                Format::Db => Readers::Owner,
+                Format::Sh | Format::Go | Format::Html => Readers::Default,
+            };
+            if let Err(error) = new_file::write(Path::new(path), &bytes, readers) {
                 return failure(format_args!("{path}: {error}"));
             }
         }

@@ -17,6 +17,7 @@ pub mod goldens;
 mod hash;
 pub mod lesson;
 mod linear;
+mod new_file;
 mod output;
 mod play;
 mod record;

@@ -9,7 +9,9 @@ use std::{
 use anyhow::{Context as _, Result, bail};
 
 use super::{
-    exit_code, invalid_input, output,
+    exit_code, invalid_input,
+    new_file::{self, Readers},
+    output,
     repl::clean_line,
     text::{self, TextLines},
 };
@@ -24,7 +26,8 @@ use crate::{
 ///
 /// Use this subcommand to exchange snapshots with a real etcd. It copies the files in DIR into the
 /// simulator, runs standard input as a shell script, then copies the files back. If the script
-/// deletes a file, etcdscope keeps it in DIR and prints its name. Execution stops at `exit`, at a
+/// deletes a file, etcdscope keeps it in DIR and prints its name. A snapshot or other binary file
+/// is never overwritten: its new contents go to `NAME.1`, and the exit code is 1. Execution stops at `exit`, at a
 /// syntax error, or when a command fails under `set -e`. The exit code is 1 if any top-level line
 /// ends with a nonzero status.
 ///
@@ -60,7 +63,7 @@ fn run_commands(directory: &Path) -> Result<i32> {
     input.warn_if_empty();
     let outcome = run_lines(&mut session, &lines?);
     // Save before returning an error, so that a timeout does not lose the files written so far.
-    save(&session, directory)?;
+    let has_conflict = save(&session, directory)?;
     for name in loaded {
         if session
             .files()
@@ -74,7 +77,7 @@ fn run_commands(directory: &Path) -> Result<i32> {
             );
         }
     }
-    outcome
+    outcome.map(|worst| worst.max(has_conflict.into()))
 }
 
 /// Returns the highest exit code of any command.
@@ -155,26 +158,57 @@ fn load(
     Ok(())
 }
 
-/// Copies the session's working directory into a real directory.
-fn save(session: &Session, directory: &Path) -> Result<()> {
+/// Copies the session's working directory into a real directory. Returns whether a file had to be
+/// saved under another name.
+fn save(session: &Session, directory: &Path) -> Result<bool> {
     let working = format!("{DEFAULT_WORKING_DIR}/");
+    let mut has_conflict = false;
     for (at, entry) in session.files().iter() {
         let at = String::from_utf8_lossy(at);
         let Some(name) = at.strip_prefix(&working) else {
             continue;
         };
-        let path: PathBuf = directory.join(name);
-        let done = match entry {
-            Entry::Folder => fs::create_dir_all(&path),
-            Entry::File(bytes) => fs::write(&path, bytes),
+        let path = directory.join(name);
+        let saved = match entry {
+            Entry::Folder => fs::create_dir_all(&path).map(|()| None),
+            // A copy of a snapshot is as private as the snapshot.
+            Entry::File(bytes)
+                if session.files().mode(at.as_bytes()) == Ok(0o600) || !is_text(bytes) =>
+            {
+                save_file(&path, bytes, Readers::Owner)
+            }
+            Entry::File(bytes) => save_file(&path, bytes, Readers::Default),
         };
-        done.with_context(|| path.display().to_string())?;
-        // A snapshot must not become readable by other users.
-        #[cfg(unix)]
-        if session.files().mode(at.as_bytes()) == Ok(0o600) {
-            let private = std::os::unix::fs::PermissionsExt::from_mode(0o600);
-            fs::set_permissions(&path, private).with_context(|| path.display().to_string())?;
+        if let Some(other) = saved.with_context(|| path.display().to_string())? {
+            has_conflict = true;
+            output::error(format_args!(
+                "{} was not overwritten. Its new contents are in {}",
+                path.display(),
+                other.display()
+            ));
         }
     }
-    Ok(())
+    Ok(has_conflict)
+}
+
+/// Snapshots, WAL files and archives are not text.
+fn is_text(bytes: &[u8]) -> bool {
+    !bytes.contains(&0) && str::from_utf8(bytes).is_ok()
+}
+
+/// Replaces only a text file. Returns the path that was used instead, if `path` is another file.
+fn save_file(path: &Path, bytes: &[u8], readers: Readers) -> io::Result<Option<PathBuf>> {
+    match fs::read(path) {
+        Ok(old) if old == bytes => return Ok(None),
+        Ok(old) if !is_text(&old) => {
+            let mut numbered =
+                (1..u32::MAX).map(|number| path.with_added_extension(number.to_string()));
+            let other = numbered.find(|other| !other.exists());
+            let other = other.ok_or(io::ErrorKind::AlreadyExists)?;
+            return new_file::write(&other, bytes, readers).map(|()| Some(other));
+        }
+        Ok(_) => fs::write(path, "")?,
+        Err(_) => {}
+    }
+    new_file::write(path, bytes, readers).map(|()| None)
 }

@@ -141,6 +141,9 @@ fn record(worker: &mut Worker<'_>, case: &Path, args: &Args, release: Release) -
         _ => goldens::own(case, release),
     };
     let beside = case.with_extension("golden");
+    if beside == case {
+        bail!("a case must not be named *.golden, because its recording would overwrite it");
+    }
     if golden != beside && args.out.is_none() && differs(&beside).is_ok_and(|text| text.is_none()) {
         // The output now matches 3.5's, so the release's own file is obsolete.
         drop(fs::remove_file(&golden));

@@ -2,6 +2,7 @@
 
 mod go;
 mod limits;
+mod overwriting;
 mod released;
 pub(crate) mod workspace;
 
