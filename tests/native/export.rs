@@ -60,10 +60,14 @@ fn describe_store(session: &Session) -> Vec<String> {
 /// returns a description of the resulting store.
 fn run_file_and_describe_store(path: &str, text: &str, command: &str) -> Vec<String> {
     let mut session = Session::with_ready_cluster(Config::single());
-    let bytes = text
-        .replace("cd \"$(mktemp -d)\" || exit\n", "")
-        .into_bytes();
-    let (path, bytes) = (path.to_owned(), bytes.into());
+    let (exit, stderr) = run_file(&mut session, path, text, command);
+    assert!(exit == 0 || command.starts_with("bash"), "{stderr}\n{text}");
+    describe_store(&session)
+}
+
+/// Writes `text` to `path`, and returns the exit code and standard error of `command`.
+fn run_file(session: &mut Session, path: &str, text: &str, command: &str) -> (i32, String) {
+    let (path, bytes) = (path.to_owned(), text.as_bytes().to_vec().into());
     session
         .apply_input(Input::File { path, bytes })
         .expect("the file fits");
@@ -73,9 +77,7 @@ fn run_file_and_describe_store(path: &str, text: &str, command: &str) -> Vec<Str
     for _ in 0..60_000 {
         let report = session.exec_poll(&ticket);
         if let Some(exit) = report.exit {
-            let stderr = String::from_utf8_lossy(&report.stderr).into_owned();
-            assert!(exit == 0 || command.starts_with("bash"), "{stderr}\n{text}");
-            return describe_store(&session);
+            return (exit, String::from_utf8_lossy(&report.stderr).into_owned());
         }
         session.advance(Micros::from_ms(10));
     }
@@ -157,9 +159,62 @@ fn exported_script_preserves_the_typed_commands() {
          # infra1 killed\n\n# shell 1\n\
          # skipped because it wrote nothing or only applies to the simulated cluster:\n\
          #   put c 1\n\
-         etcdctl put c 2 --endpoints=127.0.0.1:2379\n\
+         etcdctl put c 2\n\
          kill \"$held_1\"; wait \"$held_1\" 2>/dev/null\n"
     );
+}
+
+#[test]
+fn exports_refuse_a_cluster_that_is_not_empty() {
+    let session = session_from_inputs("+6000 $ put a 1\nend +100\n");
+    let script = export::script(&session, &Strings::ENGLISH);
+    let program = export::export_go_program(&session, &Strings::ENGLISH);
+    for (path, text, command) in [
+        ("replay.sh", script, "bash replay.sh"),
+        ("main.go", program, "go run main.go"),
+    ] {
+        let text = text.expect("the session is short enough to export");
+        let mut target = Session::with_ready_cluster(Config::single());
+        let command = format!("etcdctl put mine 1 && {command}");
+        let (exit, stderr) = run_file(&mut target, path, &text, &command);
+        assert!(stderr.contains("Nothing was changed"), "{stderr}");
+        assert_eq!(exit, 1);
+        assert_eq!(describe_store(&target), ["revision 2", "mine 1 2 2 1 None"]);
+    }
+}
+
+#[test]
+fn exported_script_ignores_the_users_etcdctl_variables() {
+    let session = session_from_inputs("+6000 $ put a 1\nend +100\n");
+    let script = export::script(&session, &Strings::ENGLISH).expect("the session is short");
+    let command = "ETCDCTL_ENDPOINTS=example.com:2379 ETCDCTL_WRITE_OUT=json bash replay.sh";
+    assert_eq!(
+        run_file_and_describe_store("replay.sh", &script, command),
+        describe_store(&session)
+    );
+}
+
+#[test]
+fn exported_script_comments_out_what_reaches_outside_and_keeps_its_writes() {
+    let session = Session::from_script(
+        "etcdscope 8 release=3.7\n5s file /tmp/outside.txt \"a\\n\"\n\
+         6s $ rm -rf /tmp/outside\n7s $ cd /tmp\n8s $ put a 1 >/tmp/outside.log\n\
+         9s $ user add 'root:a $(rm outside)'; user grant-role root root; auth enable\n\
+         12s $ sudo etcdctl --user 'root:a $(rm outside)' put b 2\nend 14s\n",
+    );
+    let session = session.expect("the script is valid");
+    let script = export::script(&session, &Strings::ENGLISH).expect("the session is short");
+    let (_, body) = script.split_once("\n\n").expect("the script has a header");
+    let commands: Vec<&str> = body.lines().filter(|line| !line.starts_with('#')).collect();
+    assert_eq!(
+        commands,
+        [
+            "etcdctl put a 1",
+            "etcdctl user add 'root:a $(rm outside)'; etcdctl user grant-role root root; etcdctl auth enable",
+            "etcdctl --user='root:a $(rm outside)' put b 2",
+        ]
+    );
+    assert_exports_reproduce_store("outside", &session);
 }
 
 /// An export must not contain requests that etcd would reject. Here, that is a compaction at a

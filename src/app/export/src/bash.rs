@@ -1,83 +1,58 @@
 //! Converts typed commands to real bash. The simulated shell accepts etcdctl's subcommands without
-//! the `etcdctl` prefix, and has commands that exist nowhere else.
+//! the `etcdctl` prefix, and its cluster has several endpoints.
 
 use std::ops::Range;
 
 use super::leases::LeaseNumbers;
-use shell::grammar::{
-    Op, is_assignment, is_incomplete_script, parse_script, simple_command_ranges,
-};
-use units::{Arrange, Map};
-
-/// The commands that only work in the simulator, or that would end the exported script.
-const UNEXPORTABLE_COMMANDS: [&str; 10] = [
-    "sim",
-    "goreman",
-    "help",
-    "?",
-    "clear",
-    "etcd",
-    "redis-cli",
-    "go",
-    "exit",
-    "logout",
-];
+use shell::grammar::{is_assignment, is_incomplete_script, simple_command_ranges};
+use units::Arrange;
 
 /// The address of the etcd that the exported script connects to.
-const TARGET_ENDPOINT: &str = "127.0.0.1:2379";
+pub(super) const TARGET_ENDPOINT: &str = "127.0.0.1:2379";
 
-/// The launchers to skip when looking for the command name.
-const LAUNCHERS: [&str; 2] = ["env", "sudo"];
-
-/// Returns `text` with `etcdctl` inserted before each bare subcommand. Returns `None` if it uses an
-/// unexportable command, contains a NUL byte, or is not valid and complete bash.
+/// Returns `text` with `etcdctl` inserted before each bare subcommand, and without etcdctl's
+/// `--endpoints`, which the script sets once. Returns `None` if `text` is not complete bash.
 pub(super) fn to_bash_command(text: &str) -> Option<String> {
-    let has_nul = |op: &Op| matches!(op, Op::Text(text, _) if text.contains(&0));
-    let code = parse_script(text, &Map::new()).ok()?;
-    if is_incomplete_script(text) || code.ops.iter().any(has_nul) {
+    if is_incomplete_script(text) {
         return None;
     }
-    let mut offsets = Vec::new();
+    let mut edits: Vec<(Range<usize>, &str)> = Vec::new();
+    let word = |range: &Range<usize>| text.get(range.clone()).unwrap_or_default();
     for words in simple_command_ranges(text) {
-        let is_prefix = |range: &&Range<usize>| {
-            let word = &text[(*range).clone()];
-            is_assignment(word.as_bytes()) || LAUNCHERS.contains(&word)
-        };
-        let Some(position) = words.iter().find(|word| !is_prefix(word)) else {
+        let is_program = |range| !is_assignment(word(range).as_bytes());
+        let Some(program) = words.iter().find(|range| is_program(range)) else {
             continue;
         };
-        let word = &text[position.clone()];
-        if UNEXPORTABLE_COMMANDS.contains(&word) {
-            return None;
+        if ctl::is_bare_command(word(program)) {
+            edits.push((program.start..program.start, "etcdctl "));
+        } else if word(program) != "etcdctl" {
+            continue;
         }
-        if ctl::is_bare_command(word) {
-            offsets.push(position.start);
+        for (index, flag) in words.iter().enumerate().skip(1) {
+            let last = match word(flag) {
+                "--endpoints" => words.get(index + 1),
+                text => text.starts_with("--endpoints=").then_some(flag),
+            };
+            let start = text.get(..flag.start)?.trim_end_matches(' ').len();
+            edits.extend(last.map(|last| (start..last.end, "")));
         }
     }
-    offsets.arrange();
-    let mut text = text.to_owned();
-    for position in offsets.into_iter().rev() {
-        text.insert_str(position, "etcdctl ");
+    edits.arrange_by_key(|(range, _)| range.start);
+    let (mut out, mut from) = (String::new(), 0);
+    for (range, replacement) in edits {
+        // An edit inside a removed flag has nothing left to change.
+        if let Some(before) = text.get(from..range.start) {
+            out.extend([before, replacement]);
+            from = range.end;
+        }
     }
-    Some(text)
+    Some(out + text.get(from..)?)
 }
 
-/// Replaces the other members' endpoints in `text` with the single one that the script uses, and
-/// collapses the resulting duplicates.
+/// Replaces the other members' endpoints in `text`, such as those of curl, with the script's.
 pub(super) fn use_single_endpoint(text: &str, other_endpoints: &[String]) -> String {
-    let mut text = text.to_owned();
-    for endpoint in other_endpoints {
-        text = text.replace(endpoint, TARGET_ENDPOINT);
-    }
-    for list in [
-        format!("{TARGET_ENDPOINT},{TARGET_ENDPOINT}"),
-        format!("{TARGET_ENDPOINT},http://{TARGET_ENDPOINT}"),
-    ] {
-        while text.contains(&list) {
-            text = text.replace(&list, TARGET_ENDPOINT);
-        }
-    }
-    text
+    let replace = |text: String, endpoint: &String| text.replace(endpoint, TARGET_ENDPOINT);
+    other_endpoints.iter().fold(text.to_owned(), replace)
 }
 
 /// Replaces lease IDs in shell text with `$lease_N` variables, stepping out of single quotes where
@@ -163,30 +138,17 @@ mod tests {
         ] {
             assert_eq!(to_bash_command(typed).as_deref(), Some(expected));
         }
-        assert_eq!(to_bash_command("put a 1; sim kill infra1"), None);
-        for nul in ["\\x00", "\\x0", "\\0", "\\u0000"] {
-            assert_eq!(to_bash_command(&format!("put a $'b{nul}'")), None);
-        }
-        for other in ["\\033", "\\x01", "\\\\0"] {
-            let typed = format!("put a $'b{other}'");
-            assert_eq!(to_bash_command(&typed), Some(format!("etcdctl {typed}")));
-        }
     }
 
     #[test]
-    fn endpoint_lists_collapse_to_one_endpoint() {
-        let others = ["127.0.0.1:22379", "127.0.0.1:32379"].map(str::to_owned);
+    fn endpoints_flag_is_removed() {
         for typed in [
-            "--endpoints=127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379 x",
-            "--endpoints=127.0.0.1:32379 x",
+            "etcdctl --endpoints=127.0.0.1:2379,127.0.0.1:22379 get a",
+            "get --endpoints $ENDPOINTS a",
+            "get a --endpoints=$(get b --endpoints=c)",
         ] {
-            assert_eq!(
-                use_single_endpoint(typed, &others),
-                "--endpoints=127.0.0.1:2379 x"
-            );
+            assert_eq!(to_bash_command(typed).as_deref(), Some("etcdctl get a"));
         }
-        let all = "http://127.0.0.1:2379,http://127.0.0.1:22379";
-        assert_eq!(use_single_endpoint(all, &others), "http://127.0.0.1:2379");
     }
 
     #[test]

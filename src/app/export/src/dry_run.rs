@@ -1,13 +1,13 @@
 //! Tries out an exported script on a healthy single-member cluster while the script is generated. A
 //! command is exported as typed only if this dry run makes the same writes as the original session.
 
-use super::leases::LeaseNumbers;
+use super::{bash::TARGET_ENDPOINT, leases::LeaseNumbers};
 use session::{
     FIRST_SHELL, Input, Session,
     view::{ExportCursor, ShellState},
 };
 use sim::Config;
-use units::{Entry, LeaseId, Micros, Release};
+use units::{LeaseId, Micros, Release};
 
 /// The longest that the commands of one `run` call may take, in virtual time.
 const RUN_TIMEOUT: Micros = Micros::from_secs(300);
@@ -58,7 +58,7 @@ impl DryRun {
             write_cursor: ExportCursor::default(),
             leases: LeaseNumbers::default(),
         };
-        dry_run.take_new_writes();
+        dry_run.run(&format!("export ETCDCTL_ENDPOINTS={TARGET_ENDPOINT}"));
         dry_run
     }
 
@@ -137,11 +137,5 @@ impl DryRun {
         let stdout = self.session.output(FIRST_SHELL).map(|report| report.stdout);
         let stdout = String::from_utf8(stdout.unwrap_or_default()).unwrap_or_default();
         id.is_some_and(|id| id == stdout.trim_end())
-    }
-
-    /// Returns whether the commands have left any files behind.
-    pub(super) fn has_files(&self) -> bool {
-        let mut all = self.session.files().iter();
-        all.any(|(_, entry)| matches!(entry, Entry::File(_)))
     }
 }

@@ -6,6 +6,7 @@
 
 mod bash;
 mod compat;
+mod confinement;
 mod dry_run;
 mod exported_session;
 mod leases;
@@ -34,6 +35,9 @@ pub struct Strings {
     pub script: &'static str,
     /// The header comment of the Go program, which explains its purpose and requirements.
     pub program: &'static str,
+    /// The error with which the script and the program refuse a cluster that is in use. It must not
+    /// contain quotation marks.
+    pub not_empty: &'static str,
     /// The comment on the script's helper function that waits for a lease to expire.
     pub expired: &'static str,
     /// The comment written next to a lease revocation that replaces an expiry from the original
@@ -54,6 +58,7 @@ impl Strings {
                  revisions.\nRequires etcdctl and an empty etcd at 127.0.0.1:2379.",
         program: "Replays an etcdscope session on a real etcd, recreating its keys, versions and \
                   revisions.\nRequires an empty etcd at 127.0.0.1:2379.",
+        not_empty: "Nothing was changed: the replay needs an empty etcd at 127.0.0.1:2379.",
         expired: "Waits until a lease has expired.",
         ran_out: "the lease expired",
         left_out: "skipped because it wrote nothing or only applies to the simulated cluster:",

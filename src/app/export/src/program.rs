@@ -17,9 +17,10 @@ const requestTimeout = 5 * time.Second
 
 func main() {
 	cli := connect("", "")
+	requireEmpty(cli)
 "#;
 
-/// The Go source that closes `main` and defines the helper functions.
+/// The Go source that closes `main` and defines the helper functions. `NOT_EMPTY` is a placeholder.
 const HELPER_FUNCTIONS: &str = r#"}
 
 func connect(user, password string) *clientv3.Client {
@@ -33,6 +34,14 @@ func connect(user, password string) *clientv3.Client {
 		log.Fatal(err)
 	}
 	return cli
+}
+
+func requireEmpty(cli *clientv3.Client) {
+	answer, err := cli.Get(withTimeout(), "a")
+	done(answer, err)
+	if answer.Header.Revision != 1 {
+		log.Fatal("NOT_EMPTY")
+	}
 }
 
 func withTimeout() context.Context {
@@ -119,11 +128,8 @@ impl GoWriter<'_> {
         if uses_grant {
             text.push_str("\tlease := map[int]clientv3.LeaseID{}\n");
         }
-        if !uses_grant && !calls("(withTimeout()") {
-            text.push_str("\t_ = cli\n");
-        }
         text.push_str(&self.body);
-        text.push_str(HELPER_FUNCTIONS);
+        text.push_str(&HELPER_FUNCTIONS.replace("NOT_EMPTY", self.strings.not_empty));
         text.push_str(if uses_grant { GRANT_FUNCTION } else { "" });
         text
     }

@@ -1,10 +1,13 @@
 //! Exports a session as a bash script. A command is exported as it was typed if it has the same
-//! effect on a healthy etcd. Otherwise it is replaced by the requests that it committed.
+//! effect on a healthy etcd, and reaches nothing else. Otherwise it is replaced by the requests that
+//! it committed.
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 
 use super::{
-    Strings, bash,
+    Strings,
+    bash::{self, TARGET_ENDPOINT},
+    confinement::{is_confined, is_inner_path},
     dry_run::{DryRun, DryRunOutcome},
     exported_session::{ExportedSession, UserStep},
     format_comment,
@@ -16,7 +19,7 @@ use session::{
     Session,
     view::{ExportError, ExportStep, ExportedCommand, Write},
 };
-use units::{Micros, Set};
+use units::{DEFAULT_WORKING_DIR, Micros, Set};
 
 /// The bash function with which the script waits for a lease to expire.
 const WAIT_FOR_EXPIRY_FUNCTION: &str =
@@ -97,16 +100,18 @@ impl<'a> ScriptWriter<'a> {
     fn full_script(&self) -> String {
         let mut text = String::from("#!/usr/bin/env bash\n");
         text.push_str(&format_comment("#", self.strings.script));
-        if self.dry_run.has_files() {
-            text.push_str("cd \"$(mktemp -d)\" || exit\n");
-        }
-        if self
-            .session
-            .commands()
-            .any(|line| line.text.contains("alias "))
-        {
-            text.push_str("shopt -s expand_aliases\n");
-        }
+        // The user's variables may name a production cluster, and curl would use a proxy.
+        text.push_str(&format!(
+            r#"unset "${{!ETCDCTL_@}}"
+export ETCDCTL_ENDPOINTS={TARGET_ENDPOINT} no_proxy='*'
+if ! etcdctl get a -w fields | grep -x '"Revision" : 1' >/dev/null; then
+  echo '{}' >&2
+  exit 1
+fi
+directory=$(mktemp -d) && cd "$directory" || exit
+"#,
+            self.strings.not_empty
+        ));
         if self.waits_for_expiry {
             text.push_str(&format!(
                 "\n# {}\n{WAIT_FOR_EXPIRY_FUNCTION}",
@@ -175,8 +180,9 @@ impl<'a> ScriptWriter<'a> {
             let typed = bash::replace_lease_ids(&typed, leases, |lease| {
                 self.leases_in_variables.contains(&lease)
             });
-            if alone && self.try_emit_as_typed(line.run, &typed, to)
-                || self.try_emit_in_background(step, line, &typed)
+            if is_confined(&typed)
+                && (alone && self.try_emit_as_typed(line.run, &typed, to)
+                    || self.try_emit_in_background(step, line, &typed))
             {
                 return;
             }
@@ -335,13 +341,25 @@ impl<'a> ScriptWriter<'a> {
     }
 
     fn emit_file(&mut self, path: &str, bytes: &[u8]) {
-        let name = forms::quoting::shell_quote(path.as_bytes()).unwrap_or_default();
+        let in_working_dir = path.strip_prefix(DEFAULT_WORKING_DIR);
+        let path = in_working_dir
+            .and_then(|path| path.strip_prefix('/'))
+            .unwrap_or(path);
+        let name = forms::quoting::shell_quote(path.as_bytes()).ok();
+        let Some(name) = name.filter(|_| is_inner_path(path)) else {
+            let comment = format!("{}\n  cat > {path}", self.strings.left_out);
+            return self.text.push_str(&format_comment("#", &comment));
+        };
         if path.contains('/') {
-            self.push_line(&format!("mkdir -p \"$(dirname {name})\""));
+            let text = format!("mkdir -p \"$(dirname {name})\"");
+            self.dry_run.run(&text);
+            self.push_line(&text);
         }
+        // Bash drops NUL bytes, so a line that has one could end the here-document.
+        let is_plain = |text: &str| !text.contains('\0') && !text.lines().any(|line| line == "END");
         let text = match std::str::from_utf8(bytes) {
             Ok("") => format!(": > {name}"),
-            Ok(text) if text.ends_with('\n') && !text.lines().any(|line| line == "END") => {
+            Ok(text) if text.ends_with('\n') && is_plain(text) => {
                 format!("cat > {name} <<'END'\n{text}END")
             }
             _ => {
@@ -437,11 +455,8 @@ impl<'a> ScriptWriter<'a> {
         let known = |lease| self.leases_in_variables.contains(&lease);
         let leases = &self.session.leases;
         let Ok(line) = line else {
-            let formats = forms::render_request_in_all_syntaxes(
-                &call,
-                "127.0.0.1:2379",
-                self.session.release,
-            );
+            let formats =
+                forms::render_request_in_all_syntaxes(&call, TARGET_ENDPOINT, self.session.release);
             return leases.replace_ids(&formats.curl.unwrap_or_default(), |id, lease| {
                 let name = format!("'$((16#$lease_{lease}))'");
                 if known(lease) { name } else { id.to_owned() }
@@ -485,10 +500,9 @@ impl<'a> ScriptWriter<'a> {
     }
 
     fn user_flag(&self) -> String {
-        let login = self
-            .auth_enabled
-            .then(|| format!(" --user={}", self.root_credentials));
-        login.unwrap_or_default()
+        let credentials = forms::quoting::shell_quote(self.root_credentials.as_bytes()).ok();
+        let credentials = credentials.filter(|_| self.auth_enabled);
+        credentials.map_or_else(String::new, |credentials| format!(" --user={credentials}"))
     }
 
     /// Tracks root's password and whether authentication is enabled. While it is, exported requests
@@ -514,7 +528,7 @@ impl<'a> ScriptWriter<'a> {
 /// Rewrites a command that grants a lease so that it stores the ID in `$lease_N`. Returns `None` if
 /// the command is too complex to rewrite.
 fn capture_lease_id(typed: &str, lease: usize) -> Option<String> {
-    let command = typed.trim_start().trim_start_matches("export ");
+    let command = typed.trim_start();
     if let Some((name, _)) = command.split_once('=')
         && name
             .chars()

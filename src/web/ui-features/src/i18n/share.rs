@@ -265,6 +265,7 @@ const ZH_EXPORT: export::Strings = export::Strings {
              运行后，其中的 key、值、version 和 revision 与会话一致。",
     program: "在真实的 etcd 上重放 etcdscope 会话。需要 127.0.0.1:2379 上的空 etcd。\n\
               运行后，其中的 key、值、version 和 revision 与会话一致。",
+    not_empty: "未做任何更改：重放需要 127.0.0.1:2379 上的空 etcd。",
     expired: "等待租约到期。",
     ran_out: "租约已到期",
     left_out: "已省略（没有写入数据，或仅适用于模拟集群）：",
