@@ -2,11 +2,12 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { unusedUrls, waitFor } from "../cluster.mjs";
-import { putAll } from "../gateway.mjs";
+import { post, putAll } from "../gateway.mjs";
 import { options } from "../options.mjs";
 import { procedure, withoutFlag } from "../runbook.mjs";
 
@@ -118,6 +119,79 @@ export async function largerQuotaThenDisarm(cluster) {
   }
   cluster.must(procedure("reclaim-space/disarm"));
   assertReclaimed(cluster, 2 * cluster.quotaBytes);
+}
+
+/**
+ * Checks that the defragmentation script stops for a reason, before it has touched any member.
+ * @param {Deployment} cluster @param {RegExp} reason
+ * @param {{before?: string, env?: Record<string, string>}} [options]
+ */
+function assertDefragmentStops(cluster, reason, { before = "", env } = {}) {
+  const { ok, output } = cluster.run(`${before}\n${procedure("reclaim-space/defragment")}`, env);
+  assert.ok(!ok && reason.test(output), output);
+  for (const member of cluster.members) assert.doesNotMatch(cluster.log(member), /starting defragment/);
+}
+
+/**
+ * Returns an environment in which etcdctl's output is edited, to report a state that these members can't be put in.
+ * @param {Deployment} cluster @param {string} edit A script for `sed -E`.
+ */
+function withEditedOutput(cluster, edit) {
+  const directory = join(cluster.directory, "edited");
+  mkdirSync(directory, { recursive: true });
+  const wrapper = `#!/bin/bash\nset -o pipefail\n"${options.bin}/etcdctl" "$@" | sed -E '${edit}'\n`;
+  writeFileSync(join(directory, "etcdctl"), wrapper, { mode: 0o755 });
+  return { PATH: `${directory}:${cluster.env.PATH}` };
+}
+
+/** @param {Deployment} cluster */
+export async function defragmentStopsOnUnsafeRelease(cluster) {
+  /** @param {string} version */
+  const withLastMemberAt = (version) => withEditedOutput(cluster, `3s/, 3\\.[0-9]+\\.[0-9]+,/, ${version},/`);
+  for (const version of ["3.5.0-rc.1", "3.5.5"])
+    assertDefragmentStops(cluster, /3\.5\.0 to 3\.5\.5/, { env: withLastMemberAt(version) });
+  cluster.must(procedure("reclaim-space/defragment"), withLastMemberAt("3.5.12"));
+}
+
+/** @param {Deployment} cluster */
+export async function defragmentStopsWhileMemberLags(cluster) {
+  const env = withEditedOutput(cluster, '0,/"RaftAppliedIndex"/s/("RaftAppliedIndex" :).*/\\1 1/');
+  assertDefragmentStops(cluster, /lagging/, { env });
+}
+
+/** @param {Deployment} cluster */
+export async function defragmentStopsIfEtcdctlIsAliased(cluster) {
+  for (const before of ["[ -z $BASH ] || shopt -s expand_aliases; alias etcdctl=true", "etcdctl() { true; }"])
+    assertDefragmentStops(cluster, /alias or function/, { before });
+}
+
+/** @param {Deployment} cluster */
+export async function reclaimSpaceKeepsCorruptAlarm(cluster) {
+  await cluster.stopWriter();
+  for (const alarm of ["NOSPACE", "CORRUPT"]) {
+    const request = { action: "ACTIVATE", alarm, memberID: BigInt(`0x${cluster.idOf(cluster.members[0])}`).toString() };
+    const { ok, body } = await post(`${cluster.members[0].clientUrl}/v3/maintenance/alarm`, cluster.tls, request);
+    assert.ok(ok, body);
+  }
+  const env = { ETCDCTL_WRITE_OUT: "json" };
+  assertDefragmentStops(cluster, /CORRUPT alarm/, { env });
+  assert.equal(cluster.run(procedure("reclaim-space/disarm"), env).ok, false);
+  assert.match(cluster.must("etcdctl alarm list"), /CORRUPT/);
+  cluster.must(procedure("clear-corrupt"));
+  assert.equal(cluster.must("etcdctl alarm list"), "");
+}
+
+/** @param {Deployment} cluster */
+export async function defragmentAsksForPasswordOnce(cluster) {
+  await cluster.stopWriter();
+  cluster.must("etcdctl user add 'root:a b'; etcdctl user grant-role root root; etcdctl auth enable");
+  writeFileSync(join(cluster.directory, "step"), procedure("reclaim-space/defragment"));
+  const env = { ETCDCTL_USER: "root" };
+  const withoutTerminal = cluster.run(`setsid --wait ${cluster.shell} -f step`, env);
+  assert.ok(!withoutTerminal.ok && withoutTerminal.output.includes("/dev/tty"), withoutTerminal.output);
+  const screen = cluster.must(`echo 'a b' | script -qec '${cluster.shell} -f step' /dev/null`, env);
+  assert.equal(screen.match(/Password:/g)?.length, 1, screen);
+  assert.equal(screen.match(/Finished defragmenting/g)?.length, 3, screen);
 }
 
 /** @param {Deployment} cluster */

@@ -23,9 +23,17 @@
 //!   release. A learner rejects the request, and would raise the alarm again, so the step then fails
 //!   and says what is left to do. The endpoint is set through the environment, because etcdctl
 //!   rejects `--endpoints` when `ETCDCTL_ENDPOINTS` is exported. It needs no jq, which many nodes
-//!   lack. Advice must warn against this step on 3.5.0 to 3.5.5, where a crash during it can make
-//!   the member inconsistent (etcd pull request 14730).
-//! * **`reclaim-space/disarm`** clears every alarm, so never recommend it while CORRUPT is raised.
+//!   lack.
+//! * **Its checks**: on 3.5.0 to 3.5.5, a crash during defragmentation can make the member
+//!   inconsistent (etcd pull request 14730). Before 3.4.38, 3.5.23 and 3.6.5, so can a snapshot that
+//!   arrives meanwhile. On any release, a lagging member leaves the cluster without a spare. The
+//!   committed index is read once, so that a busy cluster can pass.
+//! * **Its password**: etcdctl would read it from standard input, which is the script. The script
+//!   therefore asks once, at the terminal.
+//! * **`ctl`**: the new bash lacks the operator's aliases and functions, so its etcdctl could reach
+//!   another cluster than the other steps do.
+//! * **`reclaim-space/disarm`**: `alarm disarm` clears every alarm, including a CORRUPT that was
+//!   raised after the advice was given. `clear-corrupt` is for when the member has been replaced.
 //! * **`REVISION`** sets its output format through the environment, because etcdctl rejects `-w` when
 //!   `ETCDCTL_WRITE_OUT` is exported.
 //! * **`check-members`** names every member, because `--cluster` and `member list` need a quorum.
@@ -212,7 +220,7 @@ mod tests {
             let text = command(step, &[]);
             if text.contains('\n') {
                 assert!(
-                    text.starts_with("bash -eu <<'EOF'\n") && text.ends_with("\nEOF"),
+                    text.contains("bash -eu <<'EOF'\n") && text.ends_with("\nEOF"),
                     "{text}"
                 );
                 assert!(text.contains("\n# "), "{text}");

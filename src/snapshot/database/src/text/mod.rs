@@ -383,17 +383,11 @@ pub fn connection_note(report: &Report, speech: Speech<'_>) -> Option<String> {
     kubeadm_connection_hint(report).map(|line| ReportString::Connection(line).say(speech))
 }
 
-/// Returns a warning if the advised defragmentation is unsafe in some patch releases of the database's
+/// Returns how to defragment offline, if the advised script refuses some patch releases of the database's
 /// etcd release. The file does not record the patch release.
 pub fn defragmentation_note(report: &Report, speech: Speech<'_>) -> Option<String> {
-    let warnings: &[ReportString] = match &*report.release {
-        _ if report.advice.is_empty() => return None,
-        "3.5" => &[ReportString::CatchingUp, ReportString::OfflineDefrag],
-        "3.4" | "3.6" => &[ReportString::CatchingUp],
-        _ => return None,
-    };
-    let warnings: Vec<_> = warnings.iter().map(|warning| warning.say(speech)).collect();
-    Some(warnings.join(if speech.chinese { "；" } else { "; " }))
+    let may_be_refused = report.release == "3.5" && !report.advice.is_empty();
+    may_be_refused.then(|| ReportString::OfflineDefrag.say(speech))
 }
 
 /// Formats a numbered explanation of each advised command, followed by the commands. They have no

@@ -26,15 +26,12 @@ sentences! {
         "Compaction and defragmentation would shrink the file to {size}.",
         "压缩和碎片整理可将文件缩小到 {size}。";
     OfflineDefrag
-        "on etcd 3.5.0 to 3.5.5, a crash during `etcdctl defrag` can corrupt the member. There, take one \
+        "the script stops on etcd 3.5.0 to 3.5.5, where a crash during `etcdctl defrag` can corrupt the member. There, take one \
          member at a time: once it logs `finished scheduled compaction`, stop it, run `etcdutl defrag --data-dir` \
          as the user that owns the data, start it, and wait until it has rejoined",
-        "在 etcd 3.5.0 到 3.5.5 上，`etcdctl defrag` 期间崩溃可能损坏成员的数据。对这些版本，请逐个处理成员：\
+        "在 etcd 3.5.0 到 3.5.5 上，`etcdctl defrag` 期间崩溃可能损坏成员的数据，所以脚本会停止。对这些版本，请逐个处理成员：\
          等它的日志出现 `finished scheduled compaction`，停止它，以数据属主的身份执行 `etcdutl defrag --data-dir`，\
          再启动它，并等它重新加入集群";
-    CatchingUp
-        "before etcd 3.4.38, 3.5.23 and 3.6.5, don't defragment a member that is still catching up",
-        "在 etcd 3.4.38、3.5.23 和 3.6.5 之前的版本上，不要整理仍在追赶进度的成员";
     Holds(size: String)
         "The database is {size} and has no alarms.",
         "数据库大小为 {size}，没有告警。";

@@ -68,7 +68,11 @@ fn no_space_hint(invocation: &Invocation<'_>) -> Option<Hint> {
     }
     let revision = invocation.state.store.revision();
     let can_compact = i64::try_from(revision).ok()? > invocation.state.store.compacted();
-    let commands = runbook::commands("reclaim-space", &[("REVISION", &revision.to_string())]);
+    let mut commands = runbook::commands("reclaim-space", &[("REVISION", &revision.to_string())]);
+    // The runbook's script refuses 3.5.1, whose crash bug the simulator does not have.
+    if invocation.session.world().config().flags.release != units::Release::V3_7 {
+        *commands.get_mut(1)? = "etcdctl defrag --cluster --command-timeout=10m".to_owned();
+    }
     // Compacting at the same revision twice is an error.
     let commands = commands.get(usize::from(!can_compact)..)?.iter();
     // A here-document follows the whole list, which stops at its first failure.
