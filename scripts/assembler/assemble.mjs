@@ -10,24 +10,33 @@ import { KINDS } from "./kinds.mjs";
 import { ROOT } from "./paths.mjs";
 
 const MODULE_FILES = ["etcdscope.js", "etcdscope_bg.wasm"];
-/** faithful.html links to this name. */
-const KEPT_UNHASHED = "style.css";
+/** faithful.html links to these names. */
+const KEPT_UNHASHED = ["choice.js", "style.css"];
+/** The files that get their own hash in a hostable build, each with the file that loads it. Hashing changes the loader. */
+const LOADERS = {
+  "boot.js": "index.html",
+  "choice.js": "index.html",
+  "style.css": "index.html",
+  "figure.js": "blocks.js",
+  "blocks.js": "etcd-scope.js",
+};
 
-/** Changes a name in index.html. @param {string} dist @param {string} file @param {string} renamed */
-function renameInPage(dist, file, renamed) {
-  const page = join(dist, "index.html");
-  writeFileSync(page, readFileSync(page, "utf8").replace(`"./${file}"`, `"./${renamed}"`));
-  if (file !== KEPT_UNHASHED) rmSync(join(dist, file));
+/** Changes a name in the file that loads it. @param {string} dist @param {string} file @param {string} renamed @param {string} loader */
+function rename(dist, file, renamed, loader = "index.html") {
+  const text = readFileSync(join(dist, loader), "utf8");
+  if (!text.includes(`"./${file}"`)) throw new Error(`${loader} does not load ./${file}`);
+  writeFileSync(join(dist, loader), text.replace(`"./${file}"`, `"./${renamed}"`));
+  if (!KEPT_UNHASHED.includes(file)) rmSync(join(dist, file));
 }
 
-/** Puts the hash of the files into their names. @param {string} dist @param {string[]} files */
-function addHash(dist, files) {
+/** Puts the hash of the files into their names. @param {string} dist @param {string[]} files @param {string} [loader] */
+function addHash(dist, files, loader) {
   const contents = Buffer.concat(files.map((file) => readFileSync(join(dist, file))));
   const hash = createHash("sha256").update(contents).digest("hex").slice(0, 16);
   for (const file of files) {
     const hashed = file.replace(/(?=[._])/, `-${hash}`);
     copyFileSync(join(dist, file), join(dist, hashed));
-    renameInPage(dist, file, hashed);
+    rename(dist, file, hashed, loader);
   }
 }
 
@@ -35,7 +44,7 @@ function addHash(dist, files) {
 function useSplitModule(dist, split) {
   cpSync(split, dist, { recursive: true });
   const { name } = JSON.parse(readFileSync(join(dist, "modules.json"), "utf8"));
-  for (const file of MODULE_FILES) renameInPage(dist, file, file.replace("etcdscope", name));
+  for (const file of MODULE_FILES) rename(dist, file, file.replace("etcdscope", name));
 }
 
 /** @param {import("./cache.mjs").Job} job */
@@ -46,7 +55,7 @@ export default function assemble({ output, inputs, options: { kind, baseUrl = ""
   if (inputs.illustrate) cpSync(inputs.illustrate, dist, { recursive: true });
   if (inputs.split) useSplitModule(dist, inputs.split);
   else if (KINDS[kind].isHostable) addHash(dist, MODULE_FILES);
-  if (KINDS[kind].isHostable) for (const file of ["boot.js", "style.css"]) addHash(dist, [file]);
+  if (KINDS[kind].isHostable) for (const [file, loader] of Object.entries(LOADERS)) addHash(dist, [file], loader);
 
   /** @param {string} script @param {string[]} args */
   const run = (script, ...args) =>

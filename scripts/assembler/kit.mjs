@@ -8,6 +8,7 @@
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
+import { partsPrefix } from "./parts.mjs";
 import { ROOT } from "./paths.mjs";
 import { zip } from "./zip.mjs";
 
@@ -18,25 +19,33 @@ const MAX_BYTES = 20_000_000;
 
 const COPIED = [
   /^(LICENSE|NOTICE|fonts\/.*)$/,
-  /^(etcd-scope|choice|figure|frame|confine|editor|pictures|gorun)\.js$|^gorun_bg\.wasm$/,
-  /^(boot|etcdscope|xz)(-\w+)?\.js$/,
+  /^(boot|etcdscope|figure|xz)(-\w+)?\.js$/,
   // The complete module, and the partial ones that a block starts on.
   /^etcdscope(-[\da-f]+)?(_bg\.wasm(\.xz)?|_embed_.*\.xz|_common_.*\.xz)$/,
 ];
+const PARTS = ["frame.js", "confine.js", "editor.js", "pictures.js", "gorun.js", "gorun_bg.wasm"];
 
 /** Returns the kit's files by their paths. @param {string} dist */
 function collectFiles(dist) {
   /** @param {string} path */
   const read = (path) => readFileSync(join(dist, path));
   const page = read("index.html").toString();
-  const styleSheet = /style[\w-]*\.css/.exec(page)?.[0] ?? "style.css";
+  const element = read("etcd-scope.js").toString();
+  const [styleSheet, choice] = [/style[\w-]*\.css/, /choice[\w-]*\.js/].map((name) => name.exec(page)?.[0] ?? "");
+  const blocks = /(?<="\.\/)blocks[\w-]*\.js/.exec(element)?.[0] ?? "";
+  // The kit changes this script, and a browser must not take it for the full package's.
+  const kitBlocks = blocks.replace("blocks", "blocks-kit");
   const paths = [...readdirSync(dist), ...readdirSync(join(dist, "fonts")).map((name) => `fonts/${name}`)];
-  const copied = paths.filter((path) => path === styleSheet || COPIED.some((pattern) => pattern.test(path)));
+  const copied = [
+    ...paths.filter((path) => COPIED.some((pattern) => pattern.test(path))),
+    ...[styleSheet, choice, ...PARTS.map((part) => partsPrefix(page) + part)],
+  ];
   const { version, license } = JSON.parse(read("package.json").toString());
   const description = "Makes the etcdctl and Go code blocks of a blog runnable: static files to copy into a site";
   const notice = readFileSync(join(ROOT, "src/web/ui/src/around/kit.html"));
   const texts = {
-    "blocks.js": read("blocks.js").toString().replace('"use strict";', '$&document.currentScript.dataset.kit="";'),
+    "etcd-scope.js": element.replace(`"./${blocks}"`, `"./${kitBlocks}"`),
+    [kitBlocks]: read(blocks).toString().replace('"use strict";', '$&document.currentScript.dataset.kit="";'),
     "block.html": page
       .replace(/<link[^>]*rel="?manifest[^>]*>/, "")
       .replace(/(?<=<nav data-lessons[^>]*>)[^]*?(?=<\/section>)/g, "</nav>")

@@ -21,6 +21,7 @@ import { BUDGETS } from "../startup/scenarios.mjs";
 import { readWithInlineFonts } from "./fonts.mjs";
 import { KINDS } from "./kinds.mjs";
 import { withOrigin } from "./origin.mjs";
+import { moveParts } from "./parts.mjs";
 import { zip } from "./zip.mjs";
 
 const HERE = fileURLToPath(new URL("../..", import.meta.url));
@@ -50,7 +51,7 @@ function ordered(page) {
   const preloads = [["style", /\.\/style[\w-]*\.css/], ["script", /\.\/boot[\w-]*\.js/]]
     .map(([type, file]) => `<link rel="preload" as="${type}" href="${page.match(file)}">`);
   const others = links.reduce((text, it) => text.replace(it, ""), page);
-  return others.replace(/(?=<script[^>]*choice\.js)/, [...preloads, ...links].join(""));
+  return others.replace(/(?=<script[^>]*choice[\w-]*\.js)/, [...preloads, ...links].join(""));
 }
 
 /** What readers without a program get: the list of lessons, in each language. */
@@ -74,6 +75,7 @@ const glue = named(/<link[^>]*id="?glue[^>]*>/);
 const engine = named(/<link[^>]*id="?engine[^>]*>/);
 const style = named(/<link[^>]*rel="?stylesheet[^>]*>/);
 const boot = named(/<script[^>]*boot[^>]*>/);
+const choiceFile = named(/<script[^>]*choice[^>]*>/);
 // The loader's tests patch the glue of a build that is not split, so they need its names.
 if (kind.isSplit) writeFileSync(join(dist, glue), transformSync(read(glue), { minify: true }).code);
 function withPictures() {
@@ -83,11 +85,9 @@ function withPictures() {
 
 const page = prerenderedFile ? withPictures() : before;
 const screens = files().flatMap((it) => /^lessons\/(.*)\.en\.screen\.json$/.exec(it)?.[1] ?? []);
-const hosted = page.replace("<html", `<html data-screens="${screens.join(" ")}"`);
-writeFileSync(join(dist, "index.html"), kind.isSplit ? addManifest(dist, hosted, [style, "choice.js", boot, glue], BUDGETS) : hosted);
 
 function alone() {
-  const [choice, around] = [read("choice.js"), readFileSync(join(AROUND, "alone.js"), "utf8")];
+  const [choice, around] = [read(choiceFile), readFileSync(join(AROUND, "alone.js"), "utf8")];
   const texts = Object.fromEntries([glue, "confine.js", "editor.js", "fetch.js", "frame.js", "gorun.js", "judge.js", "pictures.js", "view.js", "viewer.js"].map((it) => [it, read(it)]));
   const heavy = files().filter((it) => /\.(wasm|story|script|gz|txt)$/.test(it));
   const pack = (file) => gzipSync(readFileSync(join(dist, file)), { level: kind.profile === "plain" ? 1 : 9 }).toString("base64");
@@ -106,25 +106,23 @@ function alone() {
     .replace(/<script[^>]*boot[^>]*><\/script>/g, "")
     .replace(/<meta[^>]*http-equiv[^>]*>/, () => meta)
     .replace(/<link[^>]*rel="?stylesheet[^>]*>/, () => `<style>${css}</style>`)
-    .replace(/<script[^>]*choice\.js[^>]*>/, () => `<script>${choice}`)
+    .replace(/<script[^>]*choice[\w-]*\.js[^>]*>/, () => `<script>${choice}`)
     .replace(/(?=<\/body>)/, () => inline.map((it) => `<script>${it}</script>`).join(""));
   writeFileSync(join(dist, "etcdscope.html"), one);
 }
 
 /** Only files whose names change with the build can be kept: those of the plain page don't. */
-function offline() {
-  // These are asked for with the mark behind them (src/web/ui/src/boot.js).
-  const asked = /^(confine|editor|fetch|frame|gorun|judge|pictures|view|viewer|worker)(\.js|_bg\.wasm)$/;
-  const address = (it) => (asked.test(it) ? `${it}?${glue.replace(/\.js$/, "")}` : it);
+function offline(parts) {
   const wanted = files().filter((it) => !/^((errors|paper)\/.*\.html|lessons\/.*\.\w\w\.html|.*\/.*\.png|manual\/(playground|.*\.zh)\.webp|etcdscope\.html|sw\.js|.*\.mjs|.*\.screen\.json|.*\.xz|package\.json|LICENSE|NOTICE)$/.test(it));
   const kept = wanted.map((it) => [
-    it === "index.html" ? "./" : address(it),
+    it === "index.html" ? "./" : it,
     digest(readFileSync(join(dist, it))),
   ]);
   const build = digest(JSON.stringify(kept)).slice(7, 23);
   const worker = readFileSync(join(AROUND, "sw.js"), "utf8");
   const given = `const BUILD = ${JSON.stringify(build)};\nconst FILES = ${JSON.stringify(kept)};\n`;
-  writeFileSync(join(dist, "sw.js"), given + worker);
+  const names = `const NAMED = ${JSON.stringify([engine, style, boot, choiceFile, parts])};\n`;
+  writeFileSync(join(dist, "sw.js"), given + names + worker);
 }
 
 function packaged() {
@@ -156,7 +154,10 @@ function packed() {
 }
 
 alone();
+const parts = kind.isHostable && moveParts(dist, files());
+const hosted = page.replace("<html", `<html data-screens="${screens.join(" ")}"${parts ? ` data-parts="${parts}"` : ""}`);
+writeFileSync(join(dist, "index.html"), kind.isSplit ? addManifest(dist, hosted, [style, choiceFile, boot, glue], BUDGETS) : hosted);
 packaged();
-if (kind.isHostable) offline();
+if (parts) offline(parts);
 if (baseUrl) execFileSync(process.execPath, [join(dist, "set-base-url.mjs"), baseUrl], { stdio: "inherit" });
 if (kind.isSplit) packed();

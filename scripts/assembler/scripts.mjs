@@ -11,7 +11,7 @@ import { ROOT } from "./paths.mjs";
 import { tokenPlugin } from "./token-values.mjs";
 
 /** Every post that uses etcdscope waits for etcd-scope.js. */
-const MAX_ELEMENT_BYTES = 9000;
+const MAX_ELEMENT_BYTES = 9100;
 
 /** Entry points in src/web/ui/src, by the name of their output. */
 const CLASSIC_SCRIPTS = {

@@ -116,7 +116,7 @@ export function planBuild(request) {
     module: assembler("assemble"),
     sources: [
       ...[PACKAGES, "Cargo.toml", "LICENSE", "NOTICE", "index.html", "scripts/server.mjs", "src/web/ui/src/around"],
-      ...["publish", "kit"].map(assembler),
+      ...["publish", "parts", "kit"].map(assembler),
     ],
     uses: {
       ...app,

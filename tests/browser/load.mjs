@@ -3,7 +3,6 @@
 //
 //   node tests/browser/load.mjs [--baseline DIR] [--dist DIR] [--runs N] [--only REGEX]
 
-import { existsSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -81,7 +80,6 @@ const ENTRIES = {
   Workbench: { query: "?mode=workbench", stages: [see(".learn"), type(PUT), type("etcdctl lease grant 60")] },
   "first puzzle": {
     query: "?puzzle=one-more-revision",
-    needs: "lessons/puzzles.txt",
     stages: [see(".puzzle h1"), type(PUT), type(PUT)],
   },
   "second visit, API": { isCached: true, stages: [see(".tour h1"), exec(PUT), exec(GET)] },
@@ -112,9 +110,8 @@ const measure = (site, { query = "", stages, isCached }, isSlow) =>
   });
 
 console.log(`machine: ${cpus().length} × ${cpus()[0].model}, load ${loadavg()[0].toFixed(1)}`);
-const allSites = await Promise.all([options.dist, options.baseline].filter(Boolean).map(serveSlowly));
+const sites = await Promise.all([options.dist, options.baseline].filter(Boolean).map(serveSlowly));
 for (const [name, entry] of Object.entries(ENTRIES).filter(([name]) => name.match(options.only))) {
-  const sites = allSites.filter(({ directory }) => existsSync(join(directory, entry.needs ?? "")));
   if (entry.link) entry.query = await createLink(sites.at(-1), entry.link);
   // This compresses the files, so that no measurement includes that time.
   for (const site of sites) await measure(site, { ...entry, stages: entry.stages.slice(0, 2) }, false);

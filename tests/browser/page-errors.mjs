@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 
 /** A page cancels these downloads when the user leaves or reloads it at once. */
 const BACKGROUND_FILES =
-  /\/etcdscope[^/]*\.wasm|\/(judge_bg\.wasm|worker\.js|editor\.js)\?|\.screen\.json$|\.story$|\.woff2$|\/puzzles\.txt$|\/errors\.txt$/;
+  /\/etcdscope[^/]*\.wasm|\/(judge_bg\.wasm|worker\.js|editor\.js)|\.screen\.json$|\.story$|\.woff2$|\/puzzles\.txt$|\/errors\.txt$/;
 
 /** The undeclared errors of each page in the current test. */
 let lists = [];

@@ -26,7 +26,7 @@ export async function heldDist({ servesFonts = true } = {}) {
     response.writeHead(answer.status, { "content-type": type });
     // What is loaded early keeps a page from being loaded, for which drivers wait.
     const early = /rel="?(?:module)?preload"?/g;
-    if (request.url.endsWith("choice.js")) return response.end((await answer.text()).replace('"preload"', '"held"'));
+    if (/choice[\w-]*\.js$/.test(request.url)) return response.end((await answer.text()).replace('"preload"', '"held"'));
     response.end(type.startsWith("text/html") ? (await answer.text()).replace(early, "rel=held") : Buffer.from(await answer.arrayBuffer()));
   });
   await new Promise((done) => server.listen(0, "127.0.0.1", done));

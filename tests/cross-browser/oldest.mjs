@@ -143,7 +143,7 @@ export function scripts() {
     const folder = new URL(`${it}/`, ROOT);
     const files = readdirSync(folder, { recursive: true }).filter((file) => /(?<!search\.\w\w)\.js$/.test(file));
     // The editor's bundle is mostly CodeMirror, whose own members have the names of newer browser APIs.
-    return files.filter((file) => !/^editor[^/]*$/.test(file)).map((file) => readFileSync(new URL(file, folder), "utf8"));
+    return files.filter((file) => !/^(parts-\w+\/)?editor[^/]*$/.test(file)).map((file) => readFileSync(new URL(file, folder), "utf8"));
   });
   return all.join("\n");
 }

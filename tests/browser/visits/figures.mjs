@@ -92,7 +92,7 @@ async function exported(browser, base) {
   await page.goto(blog.url);
   await page.frameLocator("iframe").locator("html[data-theme=dark] .animated").waitFor();
   assert.deepEqual(
-    blog.asked.filter((path) => path !== "/favicon.ico"),
+    blog.asked.filter((path) => path !== "/favicon.ico").map((path) => path.replace(/-[\da-f]{16}/, "")),
     ["/", "/app/etcd-scope.js", "/app/blocks.js", "/figure.html"],
   );
 
@@ -125,7 +125,9 @@ async function exported(browser, base) {
     await live.locator(selector).evaluate(
       async (picture, [width, height, kind]) => {
         picture.querySelector(":scope > small")?.remove();
-        const { rendered, resize } = await import(new URL("pictures.js", location.href));
+        const { rendered, resize } = await import(
+          new URL(`${document.documentElement.dataset.parts ?? "."}/pictures.js`, location.href)
+        );
         await resize(picture, kind, Number(width));
         picture.style.height = `${height}px`;
         await rendered().then(rendered);

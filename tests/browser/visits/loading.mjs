@@ -356,7 +356,7 @@ const blockOffline = (browser) =>
   visit(browser, {}, post(BLOCK), async (page) => {
     const run = page.getByRole("button", { name: "Run" });
     expectError(/ERR_INTERNET_DISCONNECTED|Failed to fetch/);
-    for (const unreachable of [/blocks\.js/, /\?at=/, /\.wasm/]) {
+    for (const unreachable of [/blocks[\w-]*\.js/, /\?at=/, /\.wasm/]) {
       await page.route(unreachable, (route) => route.abort("internetdisconnected"));
       await run.click();
       await page.locator("etcd-scope:has([aria-busy=false]) [role=alert]").getByText("Check your connection").waitFor();

@@ -194,7 +194,9 @@ async function baseUrl() {
 }
 
 async function noBuildPaths() {
-  const files = readdirSync(distPath()).filter((file) => /\.(wasm|js|mjs|html|css)$/.test(file));
+  const files = readdirSync(distPath(), { recursive: true }).filter((file) =>
+    /^(parts-\w+\/)?[^/]*\.(wasm|js|mjs|html|css)$/.test(file),
+  );
   const paths = [`${ROOT}/`, `${homedir()}/.cargo`, `${homedir()}/.cache`, `${homedir()}/.rustup`];
   assert.deepEqual(
     files.filter((file) => paths.some((path) => read(file).includes(path))),

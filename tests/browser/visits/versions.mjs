@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { cpSync, mkdtempSync, readFileSync, readdirSync, renameSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -77,8 +77,48 @@ async function versions(browser) {
   folders["/x/"] = good;
   await load();
   await stands(a);
+
+  // An empty cache would later be taken for the previous build's.
+  const incomplete = "d".repeat(16);
+  folders["/x/"] = version(incomplete);
+  rmSync(join(folders["/x/"], "icon.png"));
+  const cacheNames = await page.evaluate(async (mark) => {
+    const { installing } = await navigator.serviceWorker.register(`sw.js?${mark}`);
+    while (installing.state !== "redundant") await new Promise((done) => (installing.onstatechange = done));
+    return caches.keys();
+  }, incomplete);
+  assert.deepEqual(cacheNames.filter((it) => it.endsWith(incomplete)), []);
   await context.close();
   site.close();
 }
 
-export const visits = [["versions: a new build, a bad one, and back", versions, { published: true }]];
+/** Iframes and plain HTTP sites have no service worker. */
+async function openPageAfterUpdate(browser) {
+  const folders = { "/x/": distPath() };
+  const site = await host(folders);
+  const page = await browser.newPage({ serviceWorkers: "block" });
+  await page.goto(`${site.url}x/?lang=en`);
+  await page.locator("[data-rest=here]").waitFor();
+  const parts = await page.locator("html").getAttribute("data-parts");
+  const loadParts = () => page.evaluate(async () => {
+    const lesson = window.etcdscopeFetchPart("lessons/txn.story").then(({ ok }) => ok || Promise.reject());
+    const results = await Promise.allSettled([window.etcdscopeFetchEditor(), window.etcdscopeFetchGo(), lesson]);
+    return results.map(({ status }) => status);
+  });
+
+  const [updated, otherParts] = [version("e".repeat(16)), `parts-${"e".repeat(16)}`];
+  renameSync(join(updated, parts), join(updated, otherParts));
+  writeFileSync(join(updated, "index.html"), readFileSync(join(updated, "index.html"), "utf8").replace(parts, otherParts));
+  folders["/x/"] = updated;
+  assert.deepEqual(await loadParts(), ["rejected", "rejected", "rejected"]);
+  await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Reload" }).click()]);
+  await page.locator("[data-rest=here]").waitFor();
+  assert.deepEqual(await loadParts(), ["fulfilled", "fulfilled", "fulfilled"]);
+  await page.close();
+  site.close();
+}
+
+export const visits = [
+  ["versions: a new build, a bad one, and back", versions, { published: true }],
+  ["versions: an open page loads nothing of a newer build, and offers a reload", openPageAfterUpdate, { published: true }],
+];

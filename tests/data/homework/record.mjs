@@ -7,19 +7,21 @@
 import { mkdirSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 
+import { partsPrefix } from "../../../scripts/assembler/parts.mjs";
 import { serve } from "../../../scripts/server.mjs";
 import { launch } from "../../browser/browser.mjs";
 import { Student } from "../../browser/lessons.mjs";
 
 const [dist, output] = process.argv.slice(2);
 if (!output) throw new Error("usage: record.mjs DIST OUTPUT_DIR");
-const lessons = readdirSync(join(dist, "lessons")).flatMap((file) => /^([\w-]+)\.story$/.exec(file)?.[1] ?? []);
+const lessonFiles = join(dist, partsPrefix(readFileSync(join(dist, "index.html"), "utf8")), "lessons");
+const lessons = readdirSync(lessonFiles).flatMap((file) => /^([\w-]+)\.story$/.exec(file)?.[1] ?? []);
 const [server, browser] = [await serve(dist), await launch()];
 mkdirSync(output, { recursive: true });
 
 /** Runs the commands of a task's solution. No lesson has more than one task. */
 async function solveTask(student, lesson) {
-  const text = readFileSync(join(dist, `lessons/${lesson}.story`), "utf8");
+  const text = readFileSync(join(lessonFiles, `${lesson}.story`), "utf8");
   const [, solution] = /^solution\n((?:[$|].*\n)+)/m.exec(text);
   let shell = "shell 1";
   for (const command of solution.replace(/^\| ?/gm, "").split(/^\$ /m).slice(1)) {

@@ -1,4 +1,4 @@
-//! Fetches the web app's own static files on demand.
+//! Fetches the web app's own static files on demand, through `src/web/ui/src/loading/parts.js`.
 
 use wasm_bindgen::JsValue;
 
@@ -25,7 +25,8 @@ pub(crate) async fn fetch_bytes(path: &str) -> Option<Vec<u8>> {
 /// Fetches a file and reads its body with the named `Response` method, such as `text`. Returns
 /// `None` if the request fails.
 pub async fn fetch_body(path: &str, method: &str) -> Option<JsValue> {
-    let response = await_promise(call_method(&window()?.into(), "fetch", &path.into())?).await?;
+    let response = call_method(&window()?.into(), "etcdscopeFetchPart", &path.into())?;
+    let response = await_promise(response).await?;
     let ok = js_sys::Reflect::get(&response, &"ok".into()).ok()?;
     let body = call_method(&response, method, &JsValue::UNDEFINED).filter(|_| ok.is_truthy())?;
     await_promise(body).await

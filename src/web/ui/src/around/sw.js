@@ -1,5 +1,6 @@
 // Keeps a whole build of the page for when there is no network. scripts/assembler/publish.mjs puts the build's
-// name and its files, each with its digest, before this: BUILD and FILES.
+// name and its files, each with its digest, before this: BUILD and FILES. NAMED lists the
+// hashed names that the build's index.html has.
 //
 // A build is kept whole or not at all. Pages are asked of the network first, so that a new build
 // shows at the next load, and one that was bad is gone once the one before it is published again.
@@ -10,16 +11,28 @@ const OURS = `etcdscope ${registration.scope} `;
 /** So long a slow network is waited for where there is a kept page. */
 const PATIENCE_MS = 3000;
 
+async function install() {
+  // After a rollback, the cache exists already, and open tabs may be using it.
+  const isNew = !(await caches.has(OURS + BUILD));
+  await keep().catch(async (error) => {
+    if (isNew) await caches.delete(OURS + BUILD);
+    throw error;
+  });
+  await skipWaiting();
+}
+
 async function keep() {
   const cache = await caches.open(OURS + BUILD);
   // A file of another build, from a host that is being written to, fails all of it.
   // Some hosts add a script to every HTML page, so pages have no digest.
   const request = ([file, digest]) => new Request(file, { integrity: /(\/|\.html)$/.test(file) ? "" : digest, cache: "no-cache" });
-  await cache.addAll(FILES.map(request));
-  const [engine] = FILES.find(([file]) => /^etcdscope-.*\.wasm$/.test(file));
-  if (!(await (await cache.match("./")).text()).includes(engine)) throw new Error("index.html belongs to another build");
+  await cache.addAll(FILES.filter(([file]) => file !== "./").map(request));
+  const page = await fetch(request(["./"]));
+  const text = await page.clone().text();
+  if (!NAMED.every((name) => text.includes(name))) throw new Error("index.html belongs to another build");
+  // The page goes in last, so a cache that has it is complete.
+  await cache.put("./", page);
   await Promise.all((await cache.keys()).map((it) => straighten(cache, it)));
-  await skipWaiting();
 }
 
 /** Some hosts lead from `x.html` to `x`. No page may be opened with an answer that came by such a way:
@@ -34,7 +47,10 @@ async function straighten(cache, request) {
 /** Pages of the build before may still be open, and fetch more of it. */
 async function forget() {
   const ours = (await caches.keys()).filter((it) => it.startsWith(OURS) && it !== OURS + BUILD);
-  await Promise.all(ours.slice(0, -1).map((it) => caches.delete(it)));
+  // An installation that the browser interrupted has left an incomplete cache.
+  const pages = await Promise.all(ours.map((cacheName) => caches.match("./", { cacheName })));
+  const previous = ours.findLast((_, index) => pages[index]);
+  await Promise.all(ours.filter((it) => it !== previous).map((it) => caches.delete(it)));
   await clients.claim();
 }
 
@@ -71,7 +87,7 @@ async function fetchAndKeep(request) {
   return answer;
 }
 
-addEventListener("install", (event) => event.waitUntil(keep()));
+addEventListener("install", (event) => event.waitUntil(install()));
 addEventListener("activate", (event) => event.waitUntil(forget()));
 addEventListener("fetch", (event) => {
   const { request } = event;

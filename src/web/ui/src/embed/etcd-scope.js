@@ -15,10 +15,14 @@ let runnerScript;
 async function loadRunner() {
   runnerScript ??= new Promise((onload, onerror) => {
     document.head.append(
-      Object.assign(document.createElement("script"), { src: new URL("blocks.js", src), onload, onerror }),
+      Object.assign(document.createElement("script"), { src: new URL("./blocks.js", src), onload, onerror }),
     );
   });
-  await runnerScript.catch(() => (runnerScript = undefined));
+  await runnerScript.catch(() => {
+    runnerScript = undefined;
+    // The browser may have cached this script from a build whose files are gone. The next page gets the new one.
+    fetch(src, { cache: "reload", mode: "no-cors" }).catch(() => {});
+  });
   return Block.runner;
 }
 

@@ -126,7 +126,7 @@ function startBlockedFigure(figure, block) {
   if (!figure.querySelector("main:not(.animated) + script")) return;
   const script = figure.head.appendChild(figure.createElement("script"));
   script.onload = () => applyTheme(block);
-  script.src = new URL("figure.js", block.scriptUrl).href;
+  script.src = new URL("./figure.js", block.scriptUrl).href;
 }
 
 /** Fills an element with an exported figure, or with a whole lesson that has its own cluster. @param {Block} block */
