@@ -16,7 +16,7 @@ use crate::session::{
     sheet::{Attempt, Experiment, Submission, median},
     task::Task,
 };
-use gradebook::{Entry, GradeBook};
+use gradebook::{AnswerKey, Entry, GradeBook, Status, Verdict};
 use lesson::{FILES, base_lesson_name};
 
 /// The snapshot that the control plane starts from in challenges.
@@ -25,7 +25,9 @@ const DATABASE: &[u8] = include_bytes!("../app/lesson/src/course/shop.db.gz");
 /// Verify the lab sheets and homework that students submitted
 ///
 /// Runs each student's experiment or session again, and prints one line with the results. The exit
-/// code is 1 if a file is invalid or its results cannot be reproduced.
+/// code is 1 if a file is invalid or its results cannot be reproduced. A result that another release
+/// recorded counts, and is marked "not re-checked". If your own lesson hides its answers, also pass its
+/// `.story` file.
 #[derive(clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -35,7 +37,7 @@ Examples:
   # Save the grade book, with one row per student
   etcdscope sheet --grades homework > grades.csv")]
 pub(super) struct Args {
-    /// Submitted files, or directories that contain `.sheet` and `.homework` files
+    /// Submitted files, or directories that contain `.sheet`, `.homework` and `.story` files
     #[arg(value_name = "PATH", required = true)]
     paths: Vec<String>,
 
@@ -52,10 +54,22 @@ struct Verified {
 }
 
 pub(super) fn run(args: &Args) -> ExitCode {
+    let (lessons, submissions): (Vec<_>, Vec<_>) = (args.paths.iter())
+        .flat_map(|path| files(path))
+        .partition(|path| Path::new(path).extension() == Some("story".as_ref()));
     let mut all_valid = true;
-    let (mut earlier, mut entries) = (Vec::new(), Vec::new());
-    for path in args.paths.iter().flat_map(|path| files(path)) {
-        match verify(&path, &mut earlier) {
+    let (mut keys, mut earlier, mut counted) = (Vec::new(), Vec::new(), Vec::new());
+    for path in lessons {
+        match read_answer_key(&path) {
+            Ok(key) => keys.extend(key),
+            Err(error) => {
+                errln!("{error:#}");
+                all_valid = false;
+            }
+        }
+    }
+    for path in submissions {
+        match verify(&path, &keys, &mut earlier) {
             Ok(Verified { line, entry }) => {
                 if !args.grades {
                     outln!("{line}");
@@ -63,7 +77,7 @@ pub(super) fn run(args: &Args) -> ExitCode {
                     errln!("{path}: not counted: {line}");
                 }
                 all_valid &= entry.is_some();
-                entries.extend(entry);
+                counted.extend(entry.map(|entry| (path, entry)));
             }
             Err(error) => {
                 errln!("{error:#}");
@@ -72,23 +86,36 @@ pub(super) fn run(args: &Args) -> ExitCode {
         }
     }
     if args.grades {
-        outln!(
-            "{}",
-            GradeBook::new(entries).to_csv(false).trim_end_matches('\n')
-        );
+        let book = GradeBook::new(counted.iter().map(|(_, entry)| entry.clone()).collect());
+        for (path, entry) in &counted {
+            if let Some(warning) = book.name_warning(entry) {
+                errln!("{path}: {warning}");
+            }
+        }
+        outln!("{}", book.to_csv(false).trim_end_matches('\n'));
     }
     exit_code(all_valid)
 }
 
-/// Returns a directory's submissions in sorted order, or else the path itself.
+/// Returns `None` if the lesson has no questions.
+fn read_answer_key(path: &str) -> Result<Option<AnswerKey>> {
+    let text = text::read_file(path).with_context(|| path.to_owned())?;
+    let lesson = lesson::parse(path, &text).map_err(|error| anyhow!("{path}:{error}"))?;
+    Ok(AnswerKey::of(&lesson, None))
+}
+
+/// Returns a directory's submissions and lessons in sorted order, or else the path itself.
 fn files(path: &str) -> Vec<String> {
     let Ok(entries) = fs::read_dir(path) else {
         return vec![path.to_owned()];
     };
     let paths = entries.filter_map(|entry| Some(entry.ok()?.path()));
     let sheets = paths.filter(|path| {
-        path.extension()
-            .is_some_and(|extension| extension == "sheet" || extension == "homework")
+        path.extension().is_some_and(|extension| {
+            ["sheet", "homework", "story"]
+                .iter()
+                .any(|known| extension == *known)
+        })
     });
     let mut names: Vec<String> = sheets
         .map(|sheet| sheet.to_string_lossy().into_owned())
@@ -101,7 +128,7 @@ fn files(path: &str) -> Vec<String> {
 }
 
 /// Error messages start with the path.
-fn verify(path: &str, earlier: &mut Vec<Homework>) -> Result<Verified> {
+fn verify(path: &str, keys: &[AnswerKey], earlier: &mut Vec<Homework>) -> Result<Verified> {
     let size = fs::metadata(Path::new(path)).with_context(|| path.to_owned())?;
     if size.is_dir() {
         bail!("{path}: the directory has no .sheet or .homework files");
@@ -111,21 +138,49 @@ fn verify(path: &str, earlier: &mut Vec<Homework>) -> Result<Verified> {
     }
     let text = text::read_file(path).with_context(|| path.to_owned())?;
     if is_homework(&text) {
-        return verify_homework(&text, earlier).with_context(|| path.to_owned());
+        return verify_homework(&text, keys, earlier).with_context(|| path.to_owned());
     }
     let handed = Submission::parse(&text).map_err(|error| anyhow!("{path}:{error}"))?;
+    verify_sheet(&handed).with_context(|| path.to_owned())
+}
+
+/// Returns the first word of a file's line.
+fn result_word(is_edited: bool, verdict: &Verdict) -> &'static str {
+    match verdict.entry() {
+        _ if is_edited => "EDITED",
+        None => "DIFFERS",
+        Some(entry) if entry.recorded_by.is_some() => "counted",
+        Some(_) => "matches",
+    }
+}
+
+impl Verified {
+    fn new(mut line: String, is_edited: bool, verdict: &Verdict) -> Self {
+        let entry = verdict.entry().filter(|_| !is_edited).cloned();
+        if let Some(release) = entry.as_ref().and_then(|entry| entry.recorded_by.as_ref()) {
+            line += &format!(" (not re-checked: recorded by release {release})");
+        }
+        Self { line, entry }
+    }
+}
+
+fn verify_sheet(handed: &Submission) -> Result<Verified> {
     let experiment = Experiment::new(handed.sheet, &handed.name);
     let database = experiment.task().and_then(Task::database_file_name);
-    let database = database.map(|_| unpacked()).transpose();
     let attempt = Attempt {
         script: handed.attempt.clone(),
-        database: database.with_context(|| path.to_owned())?,
+        database: database.map(|_| unpacked()).transpose()?,
     };
-    let found = experiment.with_attempt(attempt).run_all();
-    let matches = found == handed.outcome;
+    let rerun =
+        (handed.other_release().is_none()).then(|| experiment.with_attempt(attempt).run_all());
+    let verdict = Verdict::of_sheet(handed, rerun);
+    let found = match &verdict.status {
+        Status::NotReproduced(outcome) => outcome,
+        _ => &handed.outcome,
+    };
     let mut line = format!(
         "{:7} {:9} {}:",
-        if matches { "matches" } else { "DIFFERS" },
+        result_word(handed.is_edited, &verdict),
         handed.sheet.name(),
         handed.name
     );
@@ -136,42 +191,39 @@ fn verify(path: &str, earlier: &mut Vec<Homework>) -> Result<Verified> {
             line.push_str(&format!(" (predicted {predicted})"));
         }
     }
-    Ok(Verified {
-        line,
-        entry: matches.then(|| Entry::of_sheet(&handed)),
-    })
+    Ok(Verified::new(line, handed.is_edited, &verdict))
 }
 
-fn verify_homework(text: &str, earlier: &mut Vec<Homework>) -> Result<Verified> {
+fn verify_homework(
+    text: &str,
+    keys: &[AnswerKey],
+    earlier: &mut Vec<Homework>,
+) -> Result<Verified> {
     let homework = Homework::parse(text)?;
     let name = homework.lesson.as_deref().unwrap_or("custom");
     let file = format!("{}.story", base_lesson_name(name));
     let built_in = FILES.iter().find(|(candidate, _)| *candidate == file);
-    let (grade, _, tasks) =
-        homework.grade_with_tasks(built_in.map_or("", |(_, text)| text), Some(&unpacked()?))?;
-    let lesson = homework
-        .lesson_model(&grade.lesson_text)
-        .context("invalid lesson")?;
-    let (correct, questions) = homework.score_for_model(&lesson);
-    let done = grade.steps_done.iter().filter(|done| **done).count();
+    let grade = homework.grade(built_in.map_or("", |(_, text)| text), Some(&unpacked()?))?;
+    let verdict = Verdict::of_homework(&homework, Ok(grade), keys);
+    let Entry { steps, answers, .. } = verdict.entry().context(
+        "the homework link did not contain the right answers: also pass your lesson's .story file",
+    )?;
     let mut line = format!(
-        "{:7} {name:9} {}: steps {done}/{} answers {correct}/{questions}",
-        if homework.is_edited {
-            "EDITED"
-        } else {
-            "matches"
-        },
+        "{:7} {name:9} {}: steps {}/{} answers {}/{}",
+        result_word(homework.is_edited, &verdict),
         homework.student,
-        lesson.steps.len(),
+        steps.done,
+        steps.total,
+        answers.done,
+        answers.total,
     );
     let others = homework.other_names(&*earlier).join(", ");
     if !others.is_empty() {
         line += &format!(" (same attempt as {others})");
     }
-    let entry = (!homework.is_edited)
-        .then(|| Entry::of_homework(&homework, &lesson, &grade.steps_done, &tasks));
+    let verified = Verified::new(line, homework.is_edited, &verdict);
     earlier.push(homework);
-    Ok(Verified { line, entry })
+    Ok(verified)
 }
 
 fn unpacked() -> Result<Bytes> {

@@ -62,7 +62,7 @@ async function handIn(browser, base, { name, storedAnswers, steps }) {
 async function mixedClass(browser, base) {
   const begun = await handIn(browser, base, { name: "Bo", storedAnswers: "1 1:0:1", steps: RELEASED_STEPS });
   const fresh = await handIn(browser, base, { name: "Cy", steps: CURRENT_STEPS });
-  assert.match(begun, /^edition 1\nanswer 2 1$/m);
+  assert.match(begun, /^edition 1$[^]*^answer 2 1$/m);
   assert.match(fresh, /^edition [2-9]$/m);
 
   const teacher = await Student.open(browser, base, { query: "&submissions" });

@@ -39,9 +39,16 @@ async function smallClass(browser, base) {
   assert.equal(end, "");
   assert.equal(gradesFromCli(files), csv);
 
+  // A stored score stands, even if a replay would now give another.
+  await teacher.page.evaluate(() => {
+    localStorage["etcdscope.class"] = localStorage["etcdscope.class"].replaceAll('"points":1,', '"points":2,');
+  });
+  await teacher.page.reload();
+  await teacher.until(async () => /^学生 001( \| 2){5}$/.test((await rowsOf(teacher, "grades"))[1]), "regraded");
+
   await teacher.button("3 2 submissions").click();
   const attempts = (await rowsOf(teacher, "class-homework")).map((row) => row.split(" | ")[1]);
-  assert.deepEqual(attempts, ["3/3", "1/3 another submission counts"]);
+  assert.deepEqual(attempts, ["3/3", "2/3 another submission counts"]);
   assert.deepEqual(await violations(teacher.page), []);
   await openTab(teacher, "Problems (2)");
   assert.doesNotMatch((await rowsOf(teacher, "class-problems")).join(), /Carl|duplicate/);

@@ -72,19 +72,10 @@ async function assignAndCollect(browser, base) {
   assert.deepEqual(await violations(student.page), []);
   const [file, link] = [await download(student, "Save file"), await copyLink(student)];
   await student.button("Discard my answers…").dblclick();
-  await student.page.evaluate(() => localStorage.setItem("etcdscope.homework.quorum", "1 0:0:1"));
   await student.button("Discard my answers…").click();
-  await student.page.getByRole("button", { name: /^Next student/ }).click();
+  await student.page.getByRole("button", { name: /^Yes, discard/ }).click();
   await student.atStep(1);
-  const name = student.byTestId("homework").getByLabel("Your name").first();
-  await student.until(async () => (await name.inputValue()) === "", "the next student has a name");
-  assert.equal(await student.page.evaluate(() => localStorage.getItem("etcdscope.homework.quorum")), "discarded");
   assert.equal(await student.button("Edit this lesson").count(), 0);
-  await student.page.locator("[data-act=hand-in]").click();
-  await student.page.getByText("Steps done: 0 of 2. Questions answered: 0 of 1.").waitFor();
-  await student.page.getByRole("dialog").getByLabel("Your name").fill("=王小明");
-  await student.button("Replace the current answers with it").click();
-  assert.equal(await student.page.evaluate(() => localStorage.getItem("etcdscope.homework.quorum")), "1 0:0:1");
   await student.page.goto(`${base}?lang=en&editor`);
   assert.doesNotMatch(await codeEditor(student.page, "Lesson text").inputValue(), /A wrong answer/);
   await student.leave();
@@ -92,7 +83,7 @@ async function assignAndCollect(browser, base) {
   await teacher.page.goto(`${base}?lang=en&submissions`);
   await addFiles(teacher, {
     "a.homework": file.replaceAll("\n", "\r\n"),
-    "b.homework": file.replace("answer 2 2", "answer 2 1"),
+    "b.homework": file.replace("answer 2 1", "answer 2 2"),
   });
   await summaryIs(teacher, "2 of 2 checked, 1 with problems");
   await teacher.page.getByLabel("Or paste links").fill([link, link.slice(0, -20), `Bob ${base}#v1,abc`].join("\n"));
@@ -114,7 +105,7 @@ async function assignAndCollect(browser, base) {
   await openTab(teacher, "My lesson");
   const [row] = await rowsOf(teacher, "class-homework");
   assert.match(row, /^=王小明 \| 0\/1 \| ✗ A wrong answer \| 2\/2 \| 0 \| \d{4}-\d\d-\d\d \d\d:\d\d$/);
-  assert.match(await teacher.byTestId("class-question").innerText(), /green\s+0\s+A wrong answer\s+1/);
+  assert.match(await teacher.byTestId("class-question").innerText(), /A wrong answer\s+1\s+✓ green\s+0/);
   assert.deepEqual(await violations(teacher.page), []);
   const lines = (await download(teacher, "Save every file's details")).trim().split("\r\n");
   assert.equal(lines.length, 6);
@@ -128,36 +119,93 @@ async function assignAndCollect(browser, base) {
   await teacher.leave();
 }
 
-async function correctedVersions(browser, base) {
+async function sameTitle(browser, base) {
   const teacher = await Student.open(browser, base, { query: "&editor", ...CLIPBOARD });
-  const handIn = async (name, title, [right, wrong]) => {
+  const quiz = ([right, wrong]) =>
+    `format 8\ntitle Weekly quiz\nstep\ntitle Think\nask Is it safe?\nchoice ${right}\nchoice ${wrong}\n`;
+  const handIn = async (choices) => {
     await teacher.page.goto(`${base}?lang=en&editor`);
-    const step = `step\ntitle Write\nsay Go.\n$ put a 1\nexpect put a = 1\nask Is it safe?\nchoice ${right}\nchoice ${wrong}\n`;
-    await codeEditor(teacher.page, "Lesson text").fill(`format 7\ntitle ${title}\n${step}`);
+    await codeEditor(teacher.page, "Lesson text").fill(`${quiz(choices)}$ put a 1\nexpect put a\n`);
     await teacher.byTestId("lesson-preview").getByText("Is it safe?").waitFor();
     await teacher.button("Assign as homework").click();
     const student = await Student.open(browser, base, CLIPBOARD);
     await student.page.goto(await copyLink(teacher));
-    await student.byTestId("homework").getByLabel("Your name").fill(name);
+    await student.byTestId("homework").getByLabel("Your name").fill("Ann");
     await student.page.getByRole("radio", { name: "Yes" }).click();
     await student.page.locator("[data-act=hand-in]").first().click();
     const file = await download(student, "Save file");
     await student.leave();
     return file;
   };
-  const files = { "a.homework": await handIn("Ann", "Qourum", ["Yes", "No"]) };
-  files["b.homework"] = await handIn("Bob", "Quorum", ["Yes", "No"]);
-  const withOtherKey = await handIn("Cy", "Quorum", ["No", "Yes"]);
+  const files = { "a.homework": await handIn(["Yes", "No"]), "b.homework": await handIn(["No", "Yes"]) };
+  const scores = async (user) => (await rowsOf(user, "grades"))[0].split(" | ").sort();
   await teacher.page.goto(`${base}?lang=en&submissions`);
   await addFiles(teacher, files);
   await summaryIs(teacher, "2 of 2 checked, 0 with problems");
-  await teacher.page.getByRole("tab", { name: /^Q(ou|uo)rum/ }).click();
-  assert.match(await teacher.byTestId("class-question").innerText(), /Yes\s+2\s+No\s+0/);
-  await addFiles(teacher, { "c.homework": withOtherKey });
-  await summaryIs(teacher, "3 of 3 checked, 2 with problems");
-  await openTab(teacher, "Problems (2)");
-  assert.match((await rowsOf(teacher, "class-problems")).join("\n"), /Cy.*different right answer to Q1/);
+  assert.deepEqual(await scores(teacher), ["0", "1", "Ann"]);
   await teacher.leave();
+
+  const assistant = await Student.open(browser, base, { query: "&submissions" });
+  await addFiles(assistant, { "a.homework": files["a.homework"] });
+  await summaryIs(assistant, "1 of 1 checked, 1 with problems");
+  assert.match((await rowsOf(assistant, "class-problems")).join(), /add its .story file/);
+  await addFiles(assistant, { "quiz.story": quiz(["Yes", "No"]) });
+  await summaryIs(assistant, "1 of 1 checked, 0 with problems");
+  await openTab(assistant, "Grades (1)");
+  assert.deepEqual(await scores(assistant), ["1", "Ann"]);
+  await assistant.leave();
+}
+
+async function assignmentsAreSeparate(browser, base) {
+  const user = await Student.open(browser, base, { query: "&lesson=core-keys&goto=2" });
+  const link = async () => {
+    await user.page.goto(`${base}?lang=en&lesson=core-keys`);
+    await user.button("Assign as homework").click();
+    return user.page.getByLabel("Assignment link").inputValue();
+  };
+  const step = (number) => user.page.getByRole("button", { name: new RegExp(`^Step ${number}:`) }).click();
+  await user.page.getByRole("radio", { name: "Nothing at all" }).click();
+  await user.page.reload();
+  await user.page.getByRole("radio", { name: "Nothing at all", checked: true }).waitFor();
+  await step(4);
+  await user.enter("etcdctl del user/1/ --prefix", "2");
+  await user.byTestId("task-solved").waitFor();
+  await step(2);
+  await user.page.getByRole("radio", { name: "Nothing at all", checked: true }).waitFor();
+  await user.page.reload();
+  await step(4);
+  await user.byTestId("task-solved").waitFor();
+
+  // The second link is made after the first was tried, which must leave the lesson as practice.
+  for (let round = 0; round < 2; round++) {
+    await user.page.goto(await link());
+    await user.byTestId("homework").waitFor();
+    await user.atStep(1);
+    await step(4);
+    await user.byTestId("task-goals").waitFor();
+    assert.equal(await user.byTestId("task-solved").count(), 0);
+    await user.enter("etcdctl del user/1/ --prefix", "2");
+    await user.byTestId("task-solved").waitFor();
+    await user.page.locator("[data-act=hand-in]").click();
+    await user.page.getByText("Steps done: 1 of 4. Questions answered: 0 of 2. Tasks solved: 1 of 1.").waitFor();
+  }
+  await user.leave();
+}
+
+async function timeLimit(browser, base) {
+  const student = await Student.open(browser, base, { query: "&homework=core-keys.1.4" });
+  await student.enter("etcdctl del user/1/ --prefix", "2");
+  await student.byTestId("task-solved").waitFor();
+  await student.page.evaluate(async () => {
+    const app = await window.etcdscopeReady;
+    await app.exec("sim kill 1; sim kill 2; sim kill 3");
+    await app.advance(13 * 3_600_000);
+  });
+  await student.page.getByRole("alert").getByText("Your last command was undone").first().waitFor();
+  await student.enter("etcdctl get user/2/name --print-value-only", "Cy");
+  await student.page.locator("[data-act=hand-in]").click();
+  await student.page.getByText("Tasks solved: 1 of 1.").waitFor();
+  await student.leave();
 }
 
 async function answerIsFinal(browser, base) {
@@ -228,11 +276,9 @@ async function editor(browser, base) {
 }
 
 export const visits = [
-  [
-    "homework: a corrected title shares its chart, and another answer key is a problem",
-    correctedVersions,
-    { full: true },
-  ],
+  ["homework: quizzes with one title get their own columns and answer keys", sameTitle, { full: true }],
+  ["homework: assignments and practice share nothing, and keep their own work", assignmentsAreSeparate],
+  ["homework: a command that crosses the time limit is undone", timeLimit, { full: true }],
   ["homework: a lesson is drafted from a session, assigned, handed in and collected", assignAndCollect],
   ["homework: an answer is final once its step has run", answerIsFinal, { full: true }],
   [

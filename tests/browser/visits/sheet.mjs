@@ -30,14 +30,14 @@ async function saved(visitor, name) {
 const WORDS = {
   en: {
     student: "Your name", run: "Measure", save: "Save lab sheet", title: "Network partition",
-    explanation: "Your explanation", class: "Grade book", files: "Open files…",
-    table: "Save every file's details", differs: /can't be reproduced/, all: /3 of 3 checked, 2 with problems/,
+    id: "Student ID", startOver: "Start over…", explanation: "Your explanation", class: "Grade book", files: "Open files…",
+    table: "Save every file's details", differs: /edited after/, all: /3 of 3 checked, 2 with problems/,
     mistake: /neither homework nor a lab sheet/, names: "Show names", predicted: /predicted: 0$/, copy: "Copy link",
   },
   zh: {
     student: "你的名字", run: "测量", save: "保存实验单", title: "网络分区",
-    explanation: "你的解释", class: "成绩册", files: "打开文件…",
-    table: "保存每份文件的明细", differs: /无法重现/, all: /3 \/ 3 份，2 份有问题/,
+    id: "学号", startOver: "重新开始…", explanation: "你的解释", class: "成绩册", files: "打开文件…",
+    table: "保存每份文件的明细", differs: /被修改过/, all: /3 \/ 3 份，2 份有问题/,
     mistake: /既不是作业，也不是实验单/, names: "显示名字", predicted: /预测：0$/, copy: "复制链接",
   },
 };
@@ -51,10 +51,12 @@ const handed = (lang, viewport) => async (browser, base) => {
   assert.equal(await picture.locator("circle").count(), 12);
   assert.ok(!(await sheet.getByLabel(words.student).isEditable()), "a prediction is changed late");
   await sheet.getByLabel(words.explanation).fill("=1+1 <b>\nquorum");
+  await sheet.getByLabel(words.id).fill("007");
+  await visitor.button(words.startOver).dblclick();
   const [name, text] = await saved(visitor, words.save);
   assert.equal(name, "王 小明 partition.sheet");
-  assert.match(text, /^etcdscope sheet 1\nsheet partition\nname 王 小明\npredicted lost-alone 0\n/);
-  assert.match(text, /\nexplanation =1\+1 <b>\n\| quorum\n$/);
+  assert.match(text, /^etcdscope sheet 2\nrelease \S+\nsheet partition\nname 王 小明\nstudent-id 007\npredicted lost-alone 0\n/);
+  assert.match(text, /\nexplanation =1\+1 <b>\n\| quorum\nchecksum \w+\n$/);
   const wide = await visitor.page.evaluate(() => document.documentElement.scrollWidth);
   assert.ok(wide <= visitor.page.viewportSize().width, "the page scrolls sideways");
 
@@ -79,7 +81,7 @@ const handed = (lang, viewport) => async (browser, base) => {
     "the sheets are not measured again",
   );
   const row = (name) => dialog.locator("tbody tr").filter({ hasText: name });
-  assert.match(await visitor.byTestId("grades").locator("tbody").innerText(), /^王 小明\s+1\s+1\s*$/);
+  assert.match(await visitor.byTestId("grades").locator("tbody").innerText(), /^王 小明 007\s+1\s+1\s*$/);
   await dialog.getByRole("tab").last().click();
   assert.match(await row("Ada").innerText(), words.differs);
   assert.match(await row("c.sheet").innerText(), words.mistake);
@@ -91,7 +93,7 @@ const handed = (lang, viewport) => async (browser, base) => {
   await dialog.getByRole("button", { name: words.names }).click();
   assert.match(await pictures.first().innerHTML(), /class="who"[^>]*>[^<]*王 小明/);
   const [, table] = await saved(visitor, words.table);
-  assert.match(table, /^"王 小明","[^"]+","[^"]+",0,\d+,\d+,10,\d+,\d+,\d+,\d+,"'=1/m);
+  assert.match(table, /^"王 小明","[^"]+","[^"]+",0,\d+,\d+,10,\d+,\d+,\d+,\d+,"007","'=1/m);
   assert.match(table, /^\ufeff"/);
   assert.ok(table.includes(`"'=1+1 <b>\nquorum"`), table);
   await visitor.leave();

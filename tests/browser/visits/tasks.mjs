@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { codeEditor } from "../editor.mjs";
 import { violations } from "../axe.mjs";
 import { LESSONS, PHONE, Student } from "../lessons.mjs";
+import { addFiles, download, rowsOf } from "../submissions.mjs";
 
 const CORE = LESSONS.filter((name) => name.startsWith("core-"));
 
@@ -96,14 +97,22 @@ async function ownTasksAsHomework(browser, base) {
   await user.button("Copy link").click();
   await user.page.goto(await user.page.evaluate(() => navigator.clipboard.readText()));
   await user.byTestId("homework").getByLabel("Your name").fill("Ann");
-  for (const key of ["tea", "milk"]) {
+  await user.button("Skip to the next task").click();
+  for (const key of ["milk", "tea"]) {
     await user.byTestId("task-goals").getByText(key).waitFor();
     assert.equal(await user.button("Solution").count(), 0);
     await type(user, `del ${key[0]} --prefix`);
     await user.byTestId("task-solved").waitFor();
-    await user.mainButton().click();
+    await (key === "milk" ? user.button("Back") : user.mainButton()).click();
   }
-  await user.page.getByText("Steps done: 2 of 2.").waitFor();
+  await user.byTestId("task-goals").getByText("milk").waitFor();
+  await user.byTestId("task-solved").waitFor();
+  await user.mainButton().click();
+  await user.page.getByText("Steps done: 2 of 2. Tasks solved: 2 of 2.").waitFor();
+  const file = await download(user, "Save file");
+  await user.page.goto(`${base}?lang=en&submissions`);
+  await addFiles(user, { file });
+  await user.until(async () => (await rowsOf(user, "grades"))[0] === "Ann | 2", "the grade book has another score");
   await user.leave();
 }
 
@@ -144,6 +153,6 @@ export const visits = [
   ["tasks: Enter adds a line inside a transaction", editsTransaction],
   ["tasks: the last solution leads to the course's ending", ending],
   ["tasks: two majorities overlap in the picture", majorities],
-  ["tasks: a teacher's own tasks work as homework, without a solution", ownTasksAsHomework],
+  ["tasks: a teacher's own tasks work as homework, in any order and without a solution", ownTasksAsHomework],
   ["tasks: an article shows the task and the recap, and hides the solution", article],
 ];

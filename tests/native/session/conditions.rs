@@ -3,7 +3,6 @@
 use lesson::parse;
 use session::{
     Session,
-    homework::Homework,
     play::{self, TaskStatus},
 };
 
@@ -161,7 +160,7 @@ fn task_gives_a_verdict_after_many_requests() {
             &[write, MANY_REQUESTS, many_writes],
         );
         assert_eq!(status.feedback.as_ref().map(|text| &text.en[..]), feedback);
-        let homework = Homework::new(&session, "Ada", Vec::new()).expect("the session is short");
+        let homework = super::homework::hand_in(&[session]);
         assert_eq!(
             homework.grade("", None).map(|grade| grade.steps_done),
             Ok(vec![feedback.is_none()])

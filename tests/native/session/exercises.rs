@@ -1,9 +1,10 @@
 //! Tests for tasks and puzzles as homework, and for the warnings about weak checks.
 
+use super::homework::{entry_of, hand_in, saved};
 use etcdscope::{
     proof::validator::{WeakCheck, find_weak_checks, validate},
     session::{
-        homework::{Homework, puzzle_session},
+        homework::{AssignmentId, Homework, puzzle_session},
         play,
     },
 };
@@ -15,9 +16,12 @@ use ui_features::i18n::FeatureStrings as _;
 fn renamed_copy_is_flagged_but_identical_attempts_are_not() {
     let session = puzzle_session(Language::En.strings().editor().examples[1].1, "wait")
         .expect("a short text");
-    let unmarked = |name| Homework::new(&session, name, Vec::new()).expect("a short session");
+    let unmarked = |name| hand_in(std::slice::from_ref(&session)).signed(name, "");
     let save = |name, id| {
-        Homework::parse(&unmarked(name).with_attempt_id(id).to_string()).expect("valid homework")
+        saved(&Homework {
+            attempt_id: Some(id),
+            ..unmarked(name)
+        })
     };
     let class = [
         save("Ada", 1),
@@ -45,9 +49,7 @@ fn puzzle_is_graded_by_its_allowed_moves() {
     ] {
         let session = puzzle_session(Language::En.strings().editor().examples[1].1, moves)
             .expect("a short text");
-        let homework = Homework::new(&session, "Ada", Vec::new())
-            .expect("a short session")
-            .with_attempt_id(7);
+        let homework = hand_in(&[session]);
         assert_eq!(
             homework.grade("", None).expect("it replays").steps_done,
             [is_solved],
@@ -63,7 +65,7 @@ fn every_built_in_task_can_be_assigned_alone_without_its_solution() {
         let whole = parse(file, text).expect("a valid lesson");
         assert_eq!(extract_task(text, 0), None);
         for (step, task) in (whole.steps.iter().enumerate()).skip(whole.guided_steps().len()) {
-            let text = without_solutions(&extract_task(text, step).expect("a task"));
+            let text = without_solutions(&extract_task(text, step).expect("a task")).expect(file);
             let mut lesson = parse("lesson", &text).expect(file);
             lesson.supply_programs(
                 etcdscope::goprogram::built_in_programs()
@@ -128,16 +130,18 @@ fn reaching_a_task_earns_no_point_for_the_task_before_it() {
     let lesson = parse("lesson", &text).expect("a valid lesson");
     let mut session = play::open_custom_at_step(&lesson, &text, 1).expect("it opens");
     play::play_step(&mut session, &lesson.steps[1]).expect("it plays");
-    let homework = Homework::new(&session, "Ada", Vec::new()).expect("a short session");
-    let saved = homework
-        .with_hints_and_time(2, 60)
-        .with_attempt_id(7)
-        .to_string();
-    let homework = Homework::parse(&saved).expect("valid homework");
-    let (grade, _, tasks) = homework.grade_with_tasks("", None).expect("it replays");
-    let entry = gradebook::Entry::of_homework(&homework, &lesson, &grade.steps_done, &tasks);
+    let homework = saved(&Homework {
+        hints: Some(2),
+        handed_in: Some(60),
+        attempt_id: Some(7),
+        ..hand_in(&[session])
+    });
+    let (grade, entry) = (
+        homework.grade("", None).expect("it replays"),
+        entry_of(&homework),
+    );
     assert_eq!(
-        (tasks, entry.points, entry.assignment.points),
+        (grade.tasks_solved, entry.points, entry.assignment.points),
         (vec![false, true], 1, 2)
     );
     assert_eq!(
@@ -147,12 +151,11 @@ fn reaching_a_task_earns_no_point_for_the_task_before_it() {
 }
 
 #[test]
-fn corrected_exercise_keeps_its_column_in_the_grade_book() {
+fn without_an_id_a_corrected_exercise_keeps_its_column() {
     let column = |text: &str| {
         let lesson = parse("lesson", text).expect("a valid lesson");
         let session = play::open_custom(&lesson, text).expect("it opens");
-        let homework = Homework::new(&session, "Ada", Vec::new()).expect("a short session");
-        gradebook::Entry::of_homework(&homework, &lesson, &[false], &[false]).assignment
+        entry_of(&hand_in(&[session])).assignment
     };
     let text = Language::En.strings().editor().examples[0].1;
     assert_eq!(
@@ -163,4 +166,40 @@ fn corrected_exercise_keeps_its_column_in_the_grade_book() {
         column(text).id,
         column(&text.replace("Bring back", "Restore")).id
     );
+}
+
+#[test]
+fn each_assignment_id_has_its_own_column() {
+    let text = Language::En.strings().editor().examples[0].1;
+    let entry = |text: &str, id: &str| {
+        let lesson = parse("lesson", text).expect("a valid lesson");
+        let session = play::open_custom(&lesson, text).expect("it opens");
+        entry_of(&saved(&Homework {
+            assignment: AssignmentId::parse(id),
+            ..hand_in(&[session])
+        }))
+    };
+    let book = gradebook::GradeBook::new(vec![
+        entry(text, ""),
+        entry(text, "aaaa00000000"),
+        entry(text, "bbbb00000000"),
+        entry(text, "bbbb00000000"),
+        // A student has changed the task in the link.
+        entry(
+            &text.replacen("\nexpect ", "\nexpect put x or ", 1),
+            "aaaa00000000",
+        ),
+    ]);
+    let titles = book
+        .assignments
+        .iter()
+        .map(|column| book.title(column, false));
+    let titles = Vec::from_iter(titles);
+    let count = |suffix| {
+        titles
+            .iter()
+            .filter(|title| title.ends_with(suffix))
+            .count()
+    };
+    assert_eq!((titles.len(), count("#aaaa"), count("#bbbb")), (4, 2, 1));
 }

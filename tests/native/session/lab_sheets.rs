@@ -7,6 +7,8 @@ use etcdscope::{
     session::sheet::{Experiment, Outcome, RUNS_PER_EXPERIMENT, Sheet, Submission, median},
     units::decode_text_file,
 };
+use gradebook::Verdict;
+use session::provenance::RELEASE;
 
 fn run_experiment(sheet: Sheet, name: &str) -> Outcome {
     Experiment::new(sheet, name).run_all()
@@ -118,11 +120,56 @@ fn sample_submission(explanation: &str) -> Submission {
     Submission {
         sheet: Sheet::Partition,
         name: "王 小明".to_owned(),
+        student_id: String::new(),
+        release: None,
+        is_edited: false,
         predicted: vec![0, 10],
         outcome,
         attempt: String::new(),
         explanation: explanation.to_owned(),
     }
+}
+
+fn with_release(explanation: &str, release: &str) -> Submission {
+    Submission {
+        student_id: "007".to_owned(),
+        release: Some(release.to_owned()),
+        ..sample_submission(explanation)
+    }
+}
+
+#[test]
+fn every_truncation_and_edit_of_a_sheet_is_detected() {
+    let text = with_release("because", RELEASE).to_string();
+    let is_accepted = |text: &str| Submission::parse(text).is_ok_and(|sheet| !sheet.is_edited);
+    for (end, _) in text.trim_end().char_indices() {
+        assert!(!is_accepted(&text[..end]), "cut at byte {end}");
+    }
+    for (from, to) in [
+        ("007", "008"),
+        ("alone 0", "alone 7"),
+        ("because", "so"),
+        ("release ", "release 1"),
+    ] {
+        assert!(
+            text.contains(from) && !is_accepted(&text.replace(from, to)),
+            "{from}"
+        );
+    }
+}
+
+#[test]
+fn sheet_of_another_release_counts_without_being_run_again() {
+    assert_eq!(with_release("because", RELEASE).other_release(), None);
+    let verdict = Verdict::of_sheet(&with_release("because", "0.0.9"), None);
+    let entry = verdict.entry().expect("it counts").clone();
+    let csv = gradebook::GradeBook::new(vec![entry]).to_csv(false);
+    assert!(
+        csv.ends_with(
+            "not re-checked, recorded by release\"\r\n\"王 小明\",\"007\",1,1,1,\"0.0.9\"\r\n"
+        ),
+        "{csv}"
+    );
 }
 
 #[test]
@@ -134,8 +181,12 @@ fn submission_round_trips_through_text() {
         "<script>alert(1)</script> =1+1",
         "多数派",
     ] {
-        let sheet = sample_submission(explanation);
-        assert_eq!(Submission::parse(&sheet.to_string()), Ok(sheet));
+        for sheet in [
+            sample_submission(explanation),
+            with_release(explanation, RELEASE),
+        ] {
+            assert_eq!(Submission::parse(&sheet.to_string()), Ok(sheet));
+        }
     }
     // Control characters become spaces, and CRLF becomes a newline.
     let odd = sample_submission(" a\r\nb\u{7}c\u{1b}[0m ");
@@ -154,7 +205,7 @@ fn submission_round_trips_through_text() {
 
 #[test]
 fn submission_parses_despite_crlf_utf16_and_extra_whitespace() {
-    let sheet = sample_submission("two\nlines");
+    let sheet = with_release("two\nlines", RELEASE);
     let text = sheet.to_string();
     let forms = [
         text.replace('\n', "\r\n"),
@@ -175,8 +226,8 @@ fn submission_parses_despite_crlf_utf16_and_extra_whitespace() {
 const PARSE_ERROR_CASES: &[(&str, &str, &str)] = &[
     (
         "sheet 1",
-        "sheet 2",
-        "1: unsupported lab sheet version 2: only version 1 is supported",
+        "sheet 3",
+        "1: unsupported lab sheet version 3: it was saved by a newer version of etcdscope",
     ),
     (
         "sheet part",
@@ -241,7 +292,7 @@ fn submission_parse_error_reports_the_line_and_a_fix() {
     for other in ["", "title A lesson", "\0\0"] {
         assert_eq!(
             error(other),
-            "1: not a valid lab sheet: the first line must be \"etcdscope sheet 1\""
+            "1: not a valid lab sheet: the first line must start with \"etcdscope sheet\""
         );
     }
     let long = |length| error(&text.replace("because", &"长".repeat(length)));

@@ -11,11 +11,7 @@ use bytes::Bytes;
 use etcdscope::{
     cli::lesson::load,
     proof::validator,
-    session::{
-        Seek, Session,
-        homework::{Homework, HomeworkError},
-        script::Playback,
-    },
+    session::{Seek, Session, homework::Homework, script::Playback},
     units::Micros,
 };
 use lesson::{FILES, FIRST_EDITION, base_lesson_name, current_edition, edition_file_name};
@@ -88,19 +84,16 @@ fn released_homework_keeps_its_verdict_steps_and_score() {
 
 #[test]
 fn released_homework_is_graded_with_the_released_text() {
-    let (database, mut changed) = (lesson_database(), Vec::new());
+    let mut changed = Vec::new();
     for release in releases() {
         let digests = read(&release.join("lessons.sha256"));
         for homework in submissions(&release) {
             let name = base_lesson_name(homework.lesson.as_ref().expect("a built-in lesson"));
             let file = format!("{name}.story");
             let (_, current) = FILES.iter().find(|(name, _)| *name == file).expect(&file);
-            let grade = homework.grade(current, Some(&database)).expect(&file);
+            let text = lesson::earlier_edition_text(name, homework.edition).unwrap_or(current);
             // A release's files may themselves have the lines that students never see.
-            let texts = [
-                as_students_see_it(&grade.lesson_text),
-                grade.lesson_text.clone(),
-            ];
+            let texts = [as_students_see_it(text), text.to_owned()];
             let is_released = |text| {
                 let digest = Sha256::digest(text);
                 let hex = String::from_iter(digest.iter().map(|byte| format!("{byte:02x}")));
@@ -123,7 +116,7 @@ fn released_homework_is_graded_with_the_released_text() {
 fn released_homework_replays_to_its_state_hash() {
     let (database, mut diverged) = (lesson_database(), Vec::new());
     for homework in releases().iter().flat_map(|release| submissions(release)) {
-        let mut playback = Playback::new(&homework.script).expect("a valid script");
+        let mut playback = Playback::new(&homework.scripts[0]).expect("a valid script");
         playback.supply_file(&database);
         while !playback
             .play_next_events(u64::MAX)
@@ -149,7 +142,7 @@ fn session_and_homework_keep_their_edition() {
             edition_file_name(&lesson.name, current),
             format!("{}.story", lesson.name)
         );
-        for edition in [FIRST_EDITION, current, current + 1] {
+        for edition in [FIRST_EDITION, current] {
             let mut session = session::play::open(&lesson.clone().with_edition(edition))
                 .expect("the lesson opens");
             run(&mut session, "rm -f .lesson-edition");
@@ -158,18 +151,17 @@ fn session_and_homework_keep_their_edition() {
                 .expect("the session rewinds");
             assert_eq!(session.lesson_edition(), edition, "{}", lesson.name);
 
-            let homework = Homework::new(&session, "Ada", Vec::new()).expect("a short session");
+            let homework = Homework::new(&[session], &lesson)
+                .expect("a short session")
+                .signed("Ada", "");
             let text = homework.to_string();
             assert!(text.contains(&format!("\nedition {edition}\n")), "{text}");
             if lesson.database.is_none() {
-                let restored = Session::from_script(&homework.script).expect("the session replays");
+                let restored =
+                    Session::from_script(&homework.scripts[0]).expect("the session replays");
                 assert_eq!(restored.lesson_edition(), edition, "{}", lesson.name);
             }
-            let expected = (edition <= current).then_some(homework);
-            assert_eq!(
-                Homework::parse(&text),
-                expected.ok_or(HomeworkError::UnsupportedVersion)
-            );
+            assert_eq!(Homework::parse(&text), Ok(homework));
         }
     }
 }

@@ -2,14 +2,16 @@
 
 use std::sync::Arc;
 
+use super::homework::{self, entry_of, saved};
 use etcdscope::proof::validator::{WeakCheck, find_weak_checks, validate};
-use gradebook::{Entry, GradeBook};
+use gradebook::{AnswerKey, Entry, GradeBook, Status, Verdict};
 use lesson::{
-    LessonErrorKind, extract_task, parse,
+    CannotAssign, LessonErrorKind, extract_task, parse,
     puzzle::{Chapter, LEVELS},
+    student_copy,
 };
 use session::{
-    homework::{Homework, puzzle_session},
+    homework::{AssignmentId, Homework, puzzle_session},
     play::{
         self,
         puzzle::{Game, Variant, puzzle_without_solution},
@@ -26,9 +28,10 @@ fn open(text: &str) -> Game {
 }
 
 fn assert_solvable_without_solution(text: &str) {
-    let (original, stripped) = (open(text), puzzle_without_solution(text));
+    let (original, stripped) = (open(text), puzzle_without_solution(text).expect(text));
     let assigned = open(&stripped);
     assert_eq!(assigned.par(), original.par(), "{stripped}");
+    assert!(assigned.puzzle().patches.is_empty() && assigned.puzzle().jobs.is_empty());
     assert!(
         !assigned.clone().with_moves(&assigned.solution()).is_won(),
         "{stripped}"
@@ -40,7 +43,7 @@ fn assert_solvable_without_solution(text: &str) {
         .collect();
     for (moves, is_solved) in [(&moves[..], true), (&moves[..moves.len() - 1], false)] {
         let session = puzzle_session(&stripped, &moves.join("\t")).expect("a short text");
-        let homework = Homework::new(&session, "Ada", Vec::new()).expect("a short session");
+        let homework = homework::hand_in(&[session]);
         assert_eq!(
             homework.grade("", None).expect("it replays").steps_done,
             [is_solved],
@@ -50,25 +53,21 @@ fn assert_solvable_without_solution(text: &str) {
 }
 
 #[test]
-fn history_puzzles_are_assigned_without_their_solution() {
+fn history_and_go_puzzles_are_assigned_without_their_solution() {
     let read = |name| {
         crate::articles::read_repo_file(&format!("src/app/lesson/src/puzzle/levels/{name}.story"))
     };
     let texts: Vec<String> = LEVELS.iter().map(|level| read(level.name)).collect();
-    let is_history = |text: &&str| {
+    let is_wanted = |text: &&str| {
         parse("lesson", text)
             .expect(text)
             .puzzle()
             .expect(text)
             .chapter()
-            == Chapter::History
+            != Chapter::Cluster
     };
-    let texts: Vec<_> = texts
-        .iter()
-        .map(String::as_str)
-        .filter(is_history)
-        .collect();
-    assert!(texts.len() > 5);
+    let texts: Vec<_> = texts.iter().map(String::as_str).filter(is_wanted).collect();
+    assert!(texts.len() > 12);
     texts.into_iter().for_each(assert_solvable_without_solution);
     assert_solvable_without_solution(
         "format 6\ntitle T\nstep\npuzzle\nmoves commands\nsolution\n$ put \"键 1\" \"it's 100% {r3}\"\n$ put -- -k ''\n$ del '' --prefix\n",
@@ -143,17 +142,9 @@ fn validator_suggests_a_placeholder_for_a_literal_revision() {
 fn hand_in(text: &str, name: &str, id: &str) -> (String, Entry) {
     let lesson = parse("lesson", text).expect("a valid lesson");
     let session = play::open_custom(&lesson, text).expect("it opens");
-    let saved = Homework::new(&session, name, Vec::new())
-        .expect("a short session")
-        .with_student_id(id)
-        .with_attempt_id(7)
-        .to_string();
-    let homework = Homework::parse(&saved).expect("valid homework");
+    let homework = saved(&homework::hand_in(&[session]).signed(name, id));
     assert!(!homework.is_edited);
-    (
-        saved,
-        Entry::of_homework(&homework, &lesson, &[false], &[false]),
-    )
+    (homework.to_string(), entry_of(&homework))
 }
 
 #[test]
@@ -175,23 +166,124 @@ fn corrected_title_keeps_its_column() {
 }
 
 #[test]
-fn student_id_needs_version_3_and_is_covered_by_the_checksum() {
-    assert!(
-        hand_in(WITH_PROGRAM, "Ada", " ")
-            .0
-            .starts_with("etcdscope homework 2\n")
-    );
+fn student_id_is_covered_by_the_checksum() {
     let (saved, entry) = hand_in(WITH_PROGRAM, "Ada", " 2027\n001 ");
-    assert!(saved.starts_with("etcdscope homework 3\n"));
-    assert_eq!(
-        (&entry.student_id[..], entry.attempt_id),
-        ("2027 001", Some(7))
-    );
+    assert_eq!(entry.student_id, "2027 001");
     assert!(
         Homework::parse(&saved.replace("2027 001", "2027 002"))
             .expect("valid homework")
             .is_edited
     );
+}
+
+#[test]
+fn student_copy_has_no_trace_of_a_solution() {
+    let text = "format 7\ntitle T\n# SECRET\nstep\ntask\ntitle Put\nsetup\n$ put shown 1\nexpect put a\ngoal G\ngo cli.Put(SECRET)\n\
+        solution\n  # SECRET\n$ etcdctl txn <<EOF\n|\n\n# SECRET\n| put a SECRET\n| EOF\nwithout put a SECRET\n\
+        procedure reclaim-space/compact REVISION=4\nanother way\n$ put a SECRET\nwrong way\n$ put SECRET 1\n";
+    let copy = student_copy(text, false).expect("it can be assigned");
+    assert!(
+        !copy.contains("SECRET") && !copy.contains("reclaim"),
+        "{copy}"
+    );
+    assert!(
+        copy.contains("$ put shown 1\nexpect put a\ngoal G\n"),
+        "{copy}"
+    );
+}
+
+#[test]
+fn exercise_that_needs_its_solution_is_refused() {
+    let old_puzzle =
+        "format 5\ntitle T\nstep\npuzzle\nmoves commands\nexpect put a\nsolution\n$ put a 1\n";
+    assert_eq!(
+        puzzle_without_solution(old_puzzle),
+        Err(CannotAssign::NoTarget)
+    );
+    let go_task = "format 7\ntitle T\nstep\ntask\ntitle P\nprogram a.go\nexpect put a\nsolution\n$ sed -i s/x/y/ a.go; go run a.go\n";
+    assert_eq!(
+        student_copy(go_task, false),
+        Err(CannotAssign::MixedRunCommand(9))
+    );
+}
+
+fn quiz([right, wrong]: [&str; 2]) -> String {
+    format!(
+        "format 8\ntitle Quiz\nabout It is {right}.\nrecap {right}\nstep\ntitle Q\nask Which?\n\
+         choice en {right}\nchoice zh {right}!\nholds printed {right}\nchoice en {wrong}\nchoice zh {wrong}!\nfeedback Not {wrong}.\n\
+         $ put a 1\nexpect put a\nthen {right}, of course.\nhighlight value a\nlabel {right}\n"
+    )
+}
+
+#[test]
+fn copy_with_hidden_answers_is_the_same_whichever_choice_is_right() {
+    let copies =
+        [["tea", "milk"], ["milk", "tea"]].map(|choices| student_copy(&quiz(choices), true));
+    assert_eq!(
+        copies[0].as_deref(),
+        Ok(
+            "answers hidden\nformat 8\ntitle Quiz\nstep\ntitle Q\nask Which?\nchoice en milk\nchoice zh milk!\n\
+            choice en tea\nchoice zh tea!\n$ put a 1\nexpect put a"
+        )
+    );
+    assert_eq!(copies[0], copies[1]);
+    for (file, text) in lesson::FILES {
+        let copy = parse(file, &student_copy(text, true).expect(file)).expect(file);
+        assert!(
+            copy.questions()
+                .all(|(_, question)| question.is_conceptual() && copy.hides_answers),
+            "{file}"
+        );
+    }
+}
+
+#[test]
+fn hidden_answers_are_marked_with_the_teachers_copy() {
+    let (text, id) = (quiz(["tea", "milk"]), AssignmentId::parse("aaaa00000001"));
+    let copy = student_copy(&text, true).expect("it can be assigned");
+    let session = play::open_custom(&parse("lesson", &copy).expect(&copy), &copy);
+    let homework = saved(&Homework {
+        assignment: id,
+        answers: vec![(0, 1)],
+        ..homework::hand_in(&[session.expect("it opens")])
+    });
+    let grade = homework.grade("", None).expect("it replays");
+    let waiting = Verdict::of_homework(&homework, Ok(grade), &[]);
+    assert_eq!(waiting.status, Status::NeedsAnswerKey);
+    let key = |text: &str, id| AnswerKey::of(&parse("lesson", text).expect(text), id).expect(text);
+    let points = |verdict: &Verdict, keys: &[AnswerKey]| {
+        let marked = verdict.clone().with_keys(&homework, keys);
+        marked.entry().map(|entry| entry.points)
+    };
+    let opposite = key(&quiz(["milk", "tea"]), None);
+    assert_eq!(points(&waiting, &[key(&quiz(["tea", "water"]), id)]), None);
+    assert_eq!(points(&waiting, &[key(&text, None)]), Some(1));
+    assert_eq!(points(&waiting, std::slice::from_ref(&opposite)), Some(0));
+    assert_eq!(
+        points(&waiting, &[key(&text, id), opposite.clone()]),
+        Some(1)
+    );
+    let marked = waiting.with_keys(&homework, &[key(&text, None)]);
+    assert_eq!(points(&marked, &[opposite]), Some(1));
+    assert_eq!(AnswerKey::from_lesson_text(&copy), None);
+
+    let directory = tempfile::tempdir().expect("a temporary directory");
+    let mut results = Vec::new();
+    for (name, text) in [("a.homework", homework.to_string()), ("quiz.story", text)] {
+        std::fs::write(directory.path().join(name), text).expect("the file is written");
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_etcdscope"));
+        let output = command
+            .arg("sheet")
+            .arg(directory.path())
+            .output()
+            .expect("it starts");
+        results.push((
+            output.status.code(),
+            String::from_utf8_lossy(&output.stdout).into_owned(),
+        ));
+    }
+    let line = "matches custom    Ada: steps 0/1 answers 1/1\n".to_owned();
+    assert_eq!(results, [(Some(1), String::new()), (Some(0), line)]);
 }
 
 #[test]

@@ -55,6 +55,9 @@ fn solve_and_submit(kind: TaskKind) -> (Submission, Session) {
     let submission = Submission {
         sheet,
         name: STUDENT.to_owned(),
+        student_id: String::new(),
+        release: Some(session::provenance::RELEASE.to_owned()),
+        is_edited: false,
         predicted: Vec::new(),
         outcome: grade_script(sheet, STUDENT, &attempt),
         attempt,

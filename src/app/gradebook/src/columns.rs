@@ -1,5 +1,5 @@
 //! Decides which versions of an exercise share a column: those with the same title, and those with the same
-//! content under another title.
+//! content under another title. An assignment with an ID shares its column with no other.
 
 use super::{Assignment, Entry};
 use units::Arrange;

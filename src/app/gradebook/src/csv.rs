@@ -17,19 +17,23 @@ sentences! {
     Attempts(title: String) "{title}: submissions", "{title}：提交次数";
     Hints(title: String) "{title}: hints", "{title}：提示次数";
     Time(title: String) "{title}: handed in (UTC)", "{title}：提交时间（UTC）";
+    RecordedBy(title: String) "{title}: not re-checked, recorded by release", "{title}：未重新检查，记录成绩的版本";
     SharedWith(title: String) "{title}: same attempt as", "{title}：同一次作答的其他名字";
 }
 
 /// A column of details. It is left out if no student has a value in it.
 type Detail = (fn(String) -> Heading, fn(&Cell) -> Option<String>);
 
-const DETAILS: [Detail; 7] = [
+const DETAILS: [Detail; 8] = [
     (Heading::Tasks, |cell| count(cell.best.tasks)),
     (Heading::Answers, |cell| count(cell.best.answers)),
     (Heading::Steps, |cell| count(cell.best.steps)),
     (Heading::Attempts, |cell| Some(cell.attempts.to_string())),
     (Heading::Hints, |cell| Some(cell.hints?.to_string())),
     (Heading::Time, |cell| cell.best.handed_in.map(format_time)),
+    (Heading::RecordedBy, |cell| {
+        cell.best.recorded_by.as_deref().map(quote)
+    }),
     (Heading::SharedWith, |cell| {
         (!cell.shared_with.is_empty()).then(|| quote(&cell.shared_with.join(", ")))
     }),

@@ -3,25 +3,33 @@
 //! A right answer and a solved task earn a point each. Other steps earn nothing, because *Run* enters
 //! their commands. A lesson with neither questions nor tasks is worth one point, for finishing it.
 
-use lesson::{Lesson, Text};
+use serde::{Deserialize, Serialize};
+
+use lesson::Text;
 use session::{
-    homework::Homework,
+    homework::{Grade, Homework},
     sheet::{Sheet, Submission},
 };
 use units::StateHash;
 
 /// A column of the grade book.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assignment {
-    /// Identifies a lesson by its title, and its numbers of questions and tasks. So a corrected text keeps
-    /// its column, and scores in a column are comparable. See also [`Entry::content_id`].
     pub id: u64,
+    #[serde(with = "StoredText")]
     pub title: Text,
     /// The highest possible score.
     pub points: usize,
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Text")]
+struct StoredText {
+    en: String,
+    zh: String,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Count {
     pub done: usize,
     pub total: usize,
@@ -36,20 +44,26 @@ impl Count {
     }
 }
 
-/// An intact submission, with its score.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// An intact submission, with its score. The names of the fields are stored.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
     /// The name inside the submission.
     pub student: String,
     /// Empty if the student gave none.
     pub student_id: String,
+    /// `false` for a lab sheet of version 1, whose form had no field for it.
+    pub was_asked_for_id: bool,
     pub assignment: Assignment,
-    /// Identifies a teacher's own exercise by what it asks and checks, so that it can get another title.
+    /// [`Grade::content_id`], unless the assignment has an ID.
     pub content_id: Option<u64>,
     pub points: usize,
     pub tasks: Count,
     pub answers: Count,
     pub steps: Count,
+    /// The index of each question's right choice.
+    pub right_choices: Vec<usize>,
+    /// The release whose result was taken from the submission. `None` if it was checked by replay.
+    pub recorded_by: Option<String>,
     /// `None` if the submission does not say.
     pub hints: Option<usize>,
     /// Unix time in seconds, by the student's clock.
@@ -67,68 +81,50 @@ fn hash(parts: &[&str]) -> u64 {
     hash.finish()
 }
 
-/// Hashes the lines of a lesson that decide what a student has to do.
-fn content_id(text: &str) -> u64 {
-    let prose = [
-        "",
-        "format",
-        "title",
-        "about",
-        "recap",
-        "reference",
-        "say",
-        "then",
-        "hint",
-        "goal",
-        "feedback",
-    ];
-    let is_content = |line: &&str| {
-        !line.starts_with('#')
-            && !prose.contains(&line.split_whitespace().next().unwrap_or_default())
+/// Without an assignment ID, a lesson is identified by its title and its numbers of questions and tasks, so
+/// that a corrected text keeps its column. With one, only a student who changed the lesson in the link gets
+/// another column.
+fn column_id(homework: &Homework, grade: &Grade) -> u64 {
+    let counts = format!("{} {}", grade.questions.len(), grade.tasks_solved.len());
+    let Some(id) = homework.assignment else {
+        return hash(&[&grade.title.en, &grade.title.zh, &counts]);
     };
-    hash(
-        &text
-            .lines()
-            .map(str::trim)
-            .filter(is_content)
-            .collect::<Vec<_>>(),
-    )
+    let content = grade.content_id.unwrap_or_default().to_string();
+    let lesson = homework.lesson.as_ref().unwrap_or(&content);
+    // Columns with the same title show their first four digits, which are those in the link.
+    (id.prefix() << 48) | (hash(&[&id.to_string(), lesson, &counts]) >> 16)
 }
 
 impl Entry {
-    /// `tasks_solved` has a flag for each task.
-    pub fn of_homework(
+    pub(super) fn of_homework(
         homework: &Homework,
-        lesson: &Lesson,
-        steps_done: &[bool],
-        tasks_solved: &[bool],
+        grade: &Grade,
+        right_choices: Vec<usize>,
     ) -> Self {
-        let (done, total) = homework.score_for_model(lesson);
+        let pairs = grade.questions.iter().zip(&right_choices);
+        let are_right =
+            pairs.map(|(question, right)| homework.answer(question.step) == Some(*right));
         let (answers, tasks, steps) = (
-            Count { done, total },
-            Count::of(tasks_solved),
-            Count::of(steps_done),
+            Count::of(&Vec::from_iter(are_right)),
+            Count::of(&grade.tasks_solved),
+            Count::of(&grade.steps_done),
         );
         let possible = answers.total + tasks.total;
         let plain = |text: &str| text.replace("**", "").replace('`', "");
-        let work = homework.clone().without_hand_in_time().to_string();
+        let work = Homework {
+            handed_in: None,
+            ..homework.clone()
+        };
         Self {
             student: homework.student.clone(),
-            student_id: homework.student_id().unwrap_or_default().to_owned(),
-            content_id: lesson
-                .source
-                .as_deref()
-                .filter(|_| homework.lesson.is_none())
-                .map(content_id),
+            student_id: homework.student_id.clone(),
+            was_asked_for_id: true,
+            content_id: grade.content_id.filter(|_| homework.assignment.is_none()),
             assignment: Assignment {
-                id: hash(&[
-                    &lesson.title.en,
-                    &lesson.title.zh,
-                    &format!("{} {}", answers.total, tasks.total),
-                ]),
+                id: column_id(homework, grade),
                 title: Text {
-                    en: plain(&lesson.title.en),
-                    zh: plain(&lesson.title.zh),
+                    en: plain(&grade.title.en),
+                    zh: plain(&grade.title.zh),
                 },
                 points: possible.max(1),
             },
@@ -139,16 +135,18 @@ impl Entry {
             tasks,
             answers,
             steps,
-            hints: homework.hints(),
-            handed_in: homework.hand_in_time(),
-            attempt_id: homework.attempt_id(),
-            fingerprint: hash(&[&work]),
+            right_choices,
+            recorded_by: None,
+            hints: homework.hints,
+            handed_in: homework.handed_in,
+            attempt_id: homework.attempt_id,
+            fingerprint: hash(&[&work.to_string()]),
         }
     }
 
-    /// A lab sheet whose measurements were reproduced earns one point if it has an explanation. A
+    /// A lab sheet earns one point if it has an explanation. A
     /// challenge earns one if all its goals are met.
-    pub fn of_sheet(sheet: &Submission) -> Self {
+    pub(super) fn of_sheet(sheet: &Submission) -> Self {
         let tasks = match sheet.sheet {
             // A challenge's first measure is the number of unmet goals.
             Sheet::Task(..) => Count::of(&[sheet.outcome.measured.first() == Some(&vec![0])]),
@@ -156,7 +154,8 @@ impl Entry {
         };
         Self {
             student: sheet.name.clone(),
-            student_id: String::new(),
+            student_id: sheet.student_id.clone(),
+            was_asked_for_id: sheet.release.is_some(),
             content_id: None,
             assignment: Assignment::of_sheet(sheet.sheet),
             points: match tasks.total {
@@ -166,6 +165,8 @@ impl Entry {
             tasks,
             answers: Count::default(),
             steps: Count::default(),
+            right_choices: Vec::new(),
+            recorded_by: None,
             hints: None,
             handed_in: None,
             attempt_id: None,
@@ -175,7 +176,7 @@ impl Entry {
 }
 
 impl Assignment {
-    pub fn of_sheet(sheet: Sheet) -> Self {
+    fn of_sheet(sheet: Sheet) -> Self {
         Self {
             id: hash(&["lab sheet", &sheet.name()]),
             title: sheet_title(sheet),

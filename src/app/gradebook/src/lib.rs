@@ -1,19 +1,28 @@
 //! The grade book that the app and the CLI share: one row per student, and one score per assignment.
 //!
-//! The caller replays each submission, and makes an [`Entry`] of those that are intact. The table
-//! depends only on the set of entries, not on their order or on the names of their files.
+//! The caller replays each submission and makes a [`Verdict`], which has an [`Entry`] if the submission
+//! counts. The table depends only on the set of entries, not on their order or on the names of their files.
 
+mod answer_key;
 mod columns;
 mod csv;
 mod entry;
+mod roster;
+mod stored;
 #[cfg(test)]
 mod tests;
+mod verdict;
 
+pub use answer_key::AnswerKey;
 pub use csv::{format_time, quote};
 pub use entry::{Assignment, Count, Entry, sheet_title};
+pub use roster::{NameWarning, student_key};
+pub use stored::{Input, StoredBook};
+pub use verdict::{Message, Status, Verdict};
 
 use std::cmp::Reverse;
 
+use roster::Roster;
 use units::Arrange;
 
 /// A student's result in one assignment.
@@ -55,31 +64,19 @@ pub struct GradeBook {
     pub students: Vec<Student>,
     /// Each assignment's ID with that of its column, sorted.
     column_ids: Vec<(u64, u64)>,
-    /// The normalized names and IDs of the students who gave an ID, sorted.
-    student_ids: Vec<(String, String)>,
-}
-
-/// Returns the form of a name or an ID that ignores case and spaces.
-pub fn student_key(name: &str) -> String {
-    name.to_lowercase().split_whitespace().collect()
+    roster: Roster,
 }
 
 impl GradeBook {
     pub fn new(entries: Vec<Entry>) -> Self {
         let (mut assignments, column_ids) = columns::find_columns(&entries);
         assignments.arrange_by(|a, b| (&a.title.en, a.id).cmp(&(&b.title.en, b.id)));
-        let with_id = entries.iter().filter(|entry| !entry.student_id.is_empty());
-        let mut student_ids: Vec<_> = with_id
-            .map(|entry| (student_key(&entry.student), student_key(&entry.student_id)))
-            .collect();
-        student_ids.arrange();
-        student_ids.dedup();
-        let book = Self {
+        let mut book = Self {
             assignments,
-            students: Vec::new(),
             column_ids,
-            student_ids,
+            ..Self::default()
         };
+        book.roster = Roster::new(&entries, &|entry| book.column_of(entry));
         let mut keyed: Vec<(String, Entry)> = entries
             .into_iter()
             .map(|entry| (book.key_of(&entry), entry))
@@ -125,16 +122,12 @@ impl GradeBook {
 
     /// Identifies an entry's student, by name. Students who share a name are told apart by their IDs.
     pub fn key_of(&self, entry: &Entry) -> String {
-        let name = student_key(&entry.student);
-        let first = self.student_ids.partition_point(|(other, _)| *other < name);
-        let is_shared = self
-            .student_ids
-            .get(first + 1)
-            .is_some_and(|(other, _)| *other == name);
-        match is_shared {
-            true => format!("{name} {}", student_key(&entry.student_id)),
-            false => name,
-        }
+        self.roster.key_of(entry)
+    }
+
+    /// Returns a warning if it is not certain which student an entry belongs to.
+    pub fn name_warning(&self, entry: &Entry) -> Option<NameWarning> {
+        self.roster.warning(entry)
     }
 
     /// Returns the points that all assignments together are worth.

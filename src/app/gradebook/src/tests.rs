@@ -9,6 +9,9 @@ fn entry(student: &str, title: &str, points: usize, fingerprint: u64) -> Entry {
     Entry {
         student: student.to_owned(),
         student_id: String::new(),
+        was_asked_for_id: true,
+        right_choices: Vec::new(),
+        recorded_by: None,
         content_id: None,
         assignment: Assignment {
             id: title.len() as u64,
@@ -116,6 +119,44 @@ fn ids_tell_students_with_one_name_apart() {
 }
 
 #[test]
+fn namesake_without_an_id_never_changes_another_row_unnoticed() {
+    let work = |id: &str, title, points, attempt| Entry {
+        student_id: id.to_owned(),
+        attempt_id: Some(attempt),
+        ..entry("Bob", title, points, attempt + points as u64)
+    };
+    let check = |entries: Vec<Entry>, expected: &[(&str, usize)], warning| {
+        let book = GradeBook::new(entries.clone());
+        let rows = book
+            .students
+            .iter()
+            .map(|student| (&student.id[..], student.points()));
+        assert_eq!(Vec::from_iter(rows), expected);
+        let warnings = entries.iter().filter_map(|entry| book.name_warning(entry));
+        assert_eq!(
+            Vec::from_iter(warnings),
+            Vec::from_iter::<Option<_>>(warning)
+        );
+    };
+    let (known, separate) = (work("002", "Keys", 1, 10), Some(NameWarning::Separate));
+    let with = |other| vec![known.clone(), other];
+    check(
+        with(work("", "Keys", 3, 20)),
+        &[("", 3), ("002", 1)],
+        separate.clone(),
+    );
+    check(with(work("", "Keys", 3, 10)), &[("002", 3)], None);
+    let assumed = Some(NameWarning::Assumed("002".to_owned()));
+    check(with(work("", "Leases", 3, 20)), &[("002", 4)], assumed);
+    let three = vec![
+        known.clone(),
+        work("777", "Keys", 2, 30),
+        work("", "Leases", 3, 20),
+    ];
+    check(three, &[("", 3), ("002", 1), ("777", 2)], separate);
+}
+
+#[test]
 fn versions_with_the_same_title_or_content_share_a_column() {
     let version = |name, title, content, time| Entry {
         content_id: Some(content),
@@ -140,4 +181,30 @@ fn versions_with_the_same_title_or_content_share_a_column() {
             .iter()
             .all(|student| student.cells[1].is_some())
     );
+}
+
+#[test]
+fn stored_book_keeps_each_verdict_and_reads_version_1() {
+    let first = r#"[1,["a.homework","","","text"],["","line","Bo","cut off","不完整"]]"#;
+    let mut book = StoredBook::parse(first).expect("version 1");
+    assert_eq!(book.inputs[0].0.content, Ok("text".to_owned()));
+    assert_eq!(
+        book.inputs[1].0.content,
+        Err(["cut off", "不完整"].map(str::to_owned))
+    );
+    assert!(book.inputs.iter().all(|(_, verdict)| verdict.is_none()));
+
+    let verdict = Verdict {
+        release: "0.0.9".to_owned(),
+        status: Status::Counted(Box::new(entry("Ada", "Keys", 3, u64::MAX))),
+        grade: session::homework::Grade::parse("title Keys\nsteps 10").map(Into::into),
+    };
+    book.inputs[0].1 = Some(verdict.into());
+    book.inputs.push(book.inputs[0].clone());
+    let text = book.to_text();
+    assert_eq!(text.matches("title Keys").count(), 1);
+    assert_eq!(StoredBook::parse(&text), Some(book));
+    for unreadable in [&text[..text.len() - 1], &text.replacen('2', "3", 1)] {
+        assert_eq!(StoredBook::parse(unreadable), None);
+    }
 }

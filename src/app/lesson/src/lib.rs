@@ -47,10 +47,12 @@ pub use model::{
     matches_command,
 };
 pub use numbers::{Citation, Counter, Renumber, fill_numbers, lease_label, literal_numbers};
-pub use parse::{parse, parse_head};
+pub use parse::{
+    CannotAssign, REMOVED_COMMAND, parse, parse_head, student_copy, without_solutions,
+};
 pub use picture::{Highlight, Picture, Structure, Target};
 pub use search::{Hit, search, search_index};
 pub use stage::{Pace, Stage, StageAction, Until};
 pub use state::{MemberRole, StateCondition};
-pub use task::{Attempt, Check, REMOVED_COMMAND, Task, extract_task, without_solutions};
+pub use task::{Attempt, Check, Task, extract_task};
 pub use track::Track;

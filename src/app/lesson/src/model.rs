@@ -184,6 +184,8 @@ pub struct Lesson {
     pub database_at: SourceLine,
     /// Whether the simulation keeps running between steps, instead of pausing for the reader.
     pub flows: bool,
+    /// Whether the text is a student's copy, in which the order of the choices tells nothing.
+    pub hides_answers: bool,
     pub title: Text,
     pub about: Text,
     /// The points that are listed at the end of the lesson, instead of `about`.

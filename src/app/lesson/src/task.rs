@@ -3,10 +3,7 @@
 //! A task starts on the cluster as the lesson's prelude left it. The step's `expects` are its goals,
 //! and the step's `lines` are its solution.
 
-use super::{
-    Expect, LessonLine, SourceLine, Text,
-    puzzle::{Chapter, Puzzle},
-};
+use super::{Expect, LessonLine, SourceLine, Text, puzzle::Puzzle};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Task {
@@ -71,68 +68,4 @@ pub fn extract_task(text: &str, step: usize) -> Option<String> {
         header.join("\n"),
         parts.nth(step)?.join("\n")
     ))
-}
-
-/// What [`without_solutions`] leaves of a command.
-pub const REMOVED_COMMAND: &str = "true";
-
-/// Replaces the commands of each task's solution and test attempts, because students can read the text of
-/// their homework. A Go task keeps the command that runs its program, which its button needs. A Go puzzle
-/// keeps its solution, because its attacks derive from it. So does a history puzzle without `target` lines.
-pub fn without_solutions(text: &str) -> String {
-    let (lesson, mut lines) = (
-        super::parse("lesson", text).unwrap_or_default(),
-        Vec::from_iter(text.lines()),
-    );
-    let Some(placeholder) = lesson
-        .puzzle()
-        .map_or(Some(REMOVED_COMMAND), placeholder_move)
-    else {
-        return text.to_owned();
-    };
-    let placeholder = format!("$ {placeholder}");
-    for step in &lesson.steps {
-        let Some(task) = &step.task else {
-            continue;
-        };
-        let program = step.program.as_ref();
-        let run = program.and_then(|name| step.lines.iter().rfind(|line| line.runs_program(name)));
-        for command in step
-            .lines
-            .iter()
-            .chain(task.attempts.iter().flat_map(|attempt| &attempt.lines))
-            .filter(|command| run.is_none_or(|run| run.at.0 != command.at.0))
-        {
-            let rows = lines
-                .iter_mut()
-                .skip(command.at.0.saturating_sub(1))
-                .take(command.text.lines().count());
-            rows.enumerate()
-                .for_each(|(index, row)| *row = if index == 0 { &placeholder } else { "" });
-        }
-    }
-    let stripped = lines.join("\n");
-    let is_usable = lesson.guided_steps().len() < lesson.steps.len()
-        && super::parse("lesson", &stripped).is_ok();
-    if is_usable { stripped } else { text.to_owned() }
-}
-
-/// Returns an allowed move to stand in for each move of a puzzle's solution.
-fn placeholder_move(puzzle: &Puzzle) -> Option<&'static str> {
-    let moves = [
-        "wait",
-        "cut 1 2",
-        "isolate 1",
-        "crash 1",
-        "freeze 1",
-        "write 1",
-        "elect 1",
-    ];
-    match puzzle.chapter() {
-        Chapter::Cluster => moves
-            .into_iter()
-            .find(|text| puzzle.parse_move(text).is_some()),
-        Chapter::History => (!puzzle.target.is_empty()).then_some(REMOVED_COMMAND),
-        Chapter::Client => None,
-    }
 }

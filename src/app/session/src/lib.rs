@@ -37,6 +37,7 @@ pub mod link;
 pub mod model;
 #[doc(hidden)]
 pub mod play;
+pub mod provenance;
 mod requests;
 mod scene;
 pub mod script;

@@ -66,7 +66,9 @@ pub(super) fn grade_homework(submission: &str, lesson: &str, database: Vec<u8>) 
     let database = (!database.is_empty()).then(|| database.into());
     let homework = Homework::parse(submission).map_err(|error| in_both_languages(&error));
     WorkerMessage::Graded(homework.and_then(|homework| {
-        let grade = homework.grade_with_tasks(lesson, database.as_ref());
-        grade.map_err(|error| in_both_languages(&error))
+        let grade = homework.grade(lesson, database.as_ref());
+        grade
+            .map(Box::new)
+            .map_err(|error| in_both_languages(&error))
     }))
 }

@@ -74,9 +74,8 @@ pub enum WorkerMessage {
     /// step that could be played.
     /// For a valid lesson, the messages are its warnings, one per line.
     LessonPreview(u64, [String; 2], Vec<String>),
-    /// The grade of homework, the goals met in its last task and the tasks solved, or the error in
-    /// English and Chinese.
-    Graded(Result<(Grade, Vec<bool>, Vec<bool>), [String; 2]>),
+    /// The grade of homework, or the error in English and Chinese.
+    Graded(Result<Box<Grade>, [String; 2]>),
     /// The results of a lab assignment's experiment.
     Measured(Outcome),
     /// The request was invalid or couldn't be completed. The string is the reason, and may be
@@ -291,15 +290,7 @@ impl WorkerMessage {
                     .collect();
                 encode_texts(&format!("preview {line}"), &texts)
             }
-            Self::Graded(Ok((grade, goals, tasks))) => encode_texts(
-                "graded",
-                &[
-                    &grade.lesson_text,
-                    &encode_flags(&grade.steps_done),
-                    &encode_flags(goals),
-                    &encode_flags(tasks),
-                ],
-            ),
+            Self::Graded(Ok(grade)) => encode_texts("graded", &[&grade.to_string()]),
             Self::Graded(Err([english, chinese])) => encode_texts("ungraded", &[english, chinese]),
             Self::Measured(Outcome { measured, hash }) => {
                 let line = |run: &Vec<u64>| run.iter().map(|number| format!(" {number}")).collect();
@@ -357,14 +348,7 @@ impl WorkerMessage {
                 [parser.next_text()?, parser.next_text()?],
                 std::iter::from_fn(|| parser.next_text()).collect(),
             ),
-            "graded" => Self::Graded(Ok((
-                Grade {
-                    lesson_text: parser.next_text()?,
-                    steps_done: decode_flags(&parser.next_text()?),
-                },
-                decode_flags(&parser.next_text()?),
-                decode_flags(&parser.next_text()?),
-            ))),
+            "graded" => Self::Graded(Ok(Grade::parse(&parser.next_text()?)?.into())),
             "ungraded" => Self::Graded(Err([parser.next_text()?, parser.next_text()?])),
             "measured" => {
                 let numbers = |line: &str| {
@@ -382,17 +366,6 @@ impl WorkerMessage {
             _ => return None,
         })
     }
-}
-
-fn encode_flags(flags: &[bool]) -> String {
-    flags
-        .iter()
-        .map(|flag| if *flag { '1' } else { '0' })
-        .collect()
-}
-
-fn decode_flags(text: &str) -> Vec<bool> {
-    text.chars().map(|flag| flag == '1').collect()
 }
 
 #[cfg(test)]
@@ -479,14 +452,9 @@ mod tests {
                 ["no".to_owned(), "不".to_owned()],
                 vec!["$ a\nb".to_owned(), String::new()],
             ),
-            WorkerMessage::Graded(Ok((
-                Grade {
-                    lesson_text: "title 一\n".to_owned(),
-                    steps_done: vec![true, false],
-                },
-                vec![false, true],
-                vec![true],
-            ))),
+            WorkerMessage::Graded(Ok(Grade::parse("title One\nzh 一\nsteps 10\n")
+                .expect("a grade")
+                .into())),
             WorkerMessage::Graded(Err(["no".to_owned(), "不".to_owned()])),
             WorkerMessage::Failed("no such rule".to_owned()),
         ] {

@@ -3,6 +3,7 @@
 
 pub mod article;
 pub mod class;
+pub(crate) mod discard_button;
 pub mod glossary_popover;
 pub mod guide;
 pub mod homework;
@@ -12,6 +13,7 @@ pub mod narration;
 pub mod outside;
 pub mod persistence;
 pub mod presentation;
+pub(crate) mod puzzle_url;
 pub mod reconnect;
 pub mod save_picture;
 pub mod screens;

@@ -33,7 +33,7 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
         SessionOrigin::Counterexample => strings.rules().counterexample_opened,
         SessionOrigin::DatabaseCopy => strings.database_copy().copied,
         SessionOrigin::Earlier => strings.saved_session().earlier_shown,
-        SessionOrigin::Own | SessionOrigin::Tour => "",
+        SessionOrigin::Own | SessionOrigin::Tour | SessionOrigin::Homework => "",
     };
     let (missing, unread, no_dialog) = (
         strings.rules().load_failed,
@@ -88,7 +88,9 @@ fn link_error_message(strings: &crate::i18n::share::Share, error: &LinkError) ->
 /// no such session.
 pub fn switch_session_label(host: &Host, strings: &'static Strings) -> Option<&'static str> {
     Some(match host.set_aside_origin()? {
-        SessionOrigin::Own | SessionOrigin::Tour => strings.share().back_to_own,
+        SessionOrigin::Own | SessionOrigin::Tour | SessionOrigin::Homework => {
+            strings.share().back_to_own
+        }
         SessionOrigin::Link => strings.share().back_to_shared,
         SessionOrigin::CustomSettings
         | SessionOrigin::Counterexample

@@ -1,6 +1,7 @@
 //! Parses lesson files, and reports each error with its line number.
 
 mod puzzle;
+mod student_copy;
 mod task;
 
 use super::{
@@ -9,6 +10,7 @@ use super::{
     StageAction, Step, Text, fill_numbers, numbers::find_literal_numbers,
     stage::split_shell_prefix,
 };
+pub use student_copy::{CannotAssign, REMOVED_COMMAND, student_copy, without_solutions};
 use task::{CommandList, FeedbackOwner, find_task_error};
 
 /// The newest version of the lesson format. Each version extends the previous one.
@@ -172,6 +174,9 @@ impl LessonParser {
             "time" if self.section == Section::Head => {
                 self.lesson.flows = rest == "flows";
                 return self.lesson.flows.then_some(()).ok_or(LessonErrorKind::Time);
+            }
+            "answers" if self.section == Section::Head && rest == "hidden" => {
+                self.lesson.hides_answers = true;
             }
             "doors" if self.section == Section::Head => self.lesson.doors = parse_doors(rest)?,
             "stage" => {

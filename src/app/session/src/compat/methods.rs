@@ -1,25 +1,10 @@
 //! Released methods that the app no longer calls.
 
-use super::lesson::Released;
 use crate::{
     Session,
-    homework::Homework,
     view::{StoreActivity, StoreQuery, StoreView},
 };
 use etcd::store::Store;
-
-impl Homework {
-    /// Parses the text of this homework's lesson, as the variant that the student worked through.
-    pub fn parse_lesson(&self, text: &str) -> Option<crate::lesson::Lesson> {
-        Released::from_model(&self.lesson_model(text))
-    }
-
-    /// Returns how many of the lesson's questions the student answered correctly, and how many
-    /// questions there are.
-    pub fn score(&self, lesson: &crate::lesson::Lesson) -> (usize, usize) {
-        self.score_for_model(&lesson.to_model())
-    }
-}
 
 impl Session {
     /// Returns the store diagram's view model. Takes time linear in the number of keys.

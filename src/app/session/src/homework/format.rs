@@ -1,28 +1,22 @@
-//! Reads and writes the text of a homework submission.
-//!
-//! ```text
-//! etcdscope homework 3         or 2, without a student ID
-//! name Ada Lovelace
-//! lesson partition            or `lesson custom`
-//! edition 1                   the edition of the lesson; version 1 has no such line
-//! answer 3 2                  in step 3, the second choice of the lesson file
-//! | etcdscope 8 seed=1 …      the session, as a script
-//! | # student-id 2027001      optional
-//! | # hints 2                 optional
-//! | # handed-in 1798814700    optional
-//! | # attempt 5d1c…           the ID of the attempt; version 1 has no such line
-//! checksum 0123456789abcdef
-//! ```
+//! Reads and writes the text of a homework submission. `src/app/session/README.md` describes its lines.
 
 use std::fmt;
 
-use super::Homework;
-use crate::sheet::Submission;
-use lesson::{FIRST_EDITION, current_edition};
-use units::{StateHash, sentences};
+use super::{AssignmentId, Grade, Homework, RecordedGrade, earlier_formats, limits::MAX_SESSIONS};
+use crate::{
+    provenance::{checksum_of, is_valid_release},
+    sheet::Submission,
+};
+use units::sentences;
 
 const HEADER: &str = "etcdscope homework";
-const CUSTOM_LESSON: &str = "custom";
+const VERSION: u32 = 4;
+pub(super) const CUSTOM_LESSON: &str = "custom";
+
+/// Stands for the line at the same place in the first session. Each session of a custom lesson contains its
+/// text, which the file would otherwise repeat for every task.
+const SAME_LINE: &str = "same";
+const MIN_SAME_LINE_BYTES: usize = 200;
 
 sentences! {
     /// The reason why a text cannot be read as homework.
@@ -53,6 +47,82 @@ pub fn is_homework(text: &str) -> bool {
     text.trim_start().starts_with(HEADER)
 }
 
+/// The lines that have been read so far.
+#[derive(Default)]
+struct Parser<'a> {
+    homework: Homework,
+    lesson: Option<&'a str>,
+    edition: Option<u32>,
+    release: Option<&'a str>,
+    grade: Grade,
+    sessions: Vec<Vec<&'a str>>,
+    checksum: Option<&'a str>,
+}
+
+fn set_once<T>(slot: &mut Option<T>, value: T) -> Option<()> {
+    slot.replace(value).is_none().then_some(())
+}
+
+impl<'a> Parser<'a> {
+    /// Returns `None` if the line is not valid in this version.
+    fn parse_line(&mut self, version: u32, line: &'a str) -> Option<()> {
+        let (keyword, rest) = line.split_once(' ').unwrap_or((line, ""));
+        let homework = &mut self.homework;
+        match keyword {
+            "|" => self.sessions.last_mut()?.push(rest),
+            "name" if is_valid_name(rest) && homework.student.is_empty() => {
+                rest.clone_into(&mut homework.student);
+            }
+            "lesson" if is_valid_lesson_name(rest) => set_once(&mut self.lesson, rest)?,
+            "edition" if version > 1 => set_once(&mut self.edition, rest.parse().ok()?)?,
+            "answer" => homework.answers.push(parse_answer(rest)?),
+            "checksum" => set_once(&mut self.checksum, rest)?,
+            _ if version < VERSION => return None,
+            "release" if is_valid_release(rest) => set_once(&mut self.release, rest)?,
+            "student-id" if is_valid_name(rest) => rest.clone_into(&mut homework.student_id),
+            "assignment" => homework.assignment = Some(AssignmentId::parse(rest)?),
+            "attempt" => homework.attempt_id = Some(u64::from_str_radix(rest, 16).ok()?),
+            "hints" => homework.hints = Some(rest.parse().ok()?),
+            "handed-in" => homework.handed_in = Some(rest.parse().ok()?),
+            "session" if self.sessions.len() < MAX_SESSIONS => self.sessions.push(Vec::new()),
+            SAME_LINE => {
+                let line = *self.sessions.first()?.get(self.sessions.last()?.len())?;
+                self.sessions.last_mut()?.push(line);
+            }
+            _ => self.grade.parse_line(keyword, rest)?,
+        }
+        Some(())
+    }
+
+    fn finish(self, version: u32) -> Result<Homework, HomeworkError> {
+        let mut homework = self.homework;
+        if homework.student.is_empty() {
+            return Err(HomeworkError::Missing("name"));
+        }
+        let lesson = self.lesson.ok_or(HomeworkError::Missing("lesson"))?;
+        let checksum = self.checksum.ok_or(HomeworkError::Missing("checksum"))?;
+        let edition = self.edition.ok_or(HomeworkError::Missing("edition"));
+        homework.lesson = (lesson != CUSTOM_LESSON).then(|| lesson.to_owned());
+        homework.scripts =
+            Vec::from_iter(self.sessions.iter().map(|lines| lines.join("\n") + "\n"));
+        if version < VERSION {
+            let edition = (version > 1).then_some(edition).transpose()?;
+            return earlier_formats::upgrade(homework, edition, checksum);
+        }
+        if homework.scripts.is_empty() {
+            return Err(HomeworkError::Missing("session"));
+        }
+        let release = self.release.ok_or(HomeworkError::Missing("release"))?;
+        homework.edition = edition?;
+        homework.recorded = Some(RecordedGrade {
+            release: release.to_owned(),
+            grade: self.grade,
+        });
+        homework.is_edited = checksum != checksum_of(&homework.body());
+        Ok(homework)
+    }
+}
+
 impl Homework {
     /// Parses a submission. Line endings, blank lines and indentation don't matter.
     ///
@@ -65,96 +135,80 @@ impl Homework {
         }
         let lines = (1..).zip(text.lines().map(str::trim));
         let mut lines = lines.filter(|(_, line)| !line.is_empty());
-        let version = lines.next().and_then(|(_, line)| line.strip_prefix(HEADER));
-        let has_edition = match version.ok_or(HomeworkError::NotHomework)?.trim() {
-            "1" => false,
-            "2" | "3" => true,
-            _ => return Err(HomeworkError::UnsupportedVersion),
-        };
-        let (mut student, mut lesson, mut edition, mut checksum) = (None, None, None, None);
-        let (mut answers, mut script) = (Vec::new(), String::new());
-        for (number, line) in lines {
-            let (keyword, rest) = line.split_once(' ').unwrap_or((line, ""));
-            let is_valid = match keyword {
-                "|" => {
-                    script.extend([rest, "\n"]);
-                    true
-                }
-                "name" => is_valid_name(rest) && student.replace(rest).is_none(),
-                "lesson" => is_valid_lesson_name(rest) && lesson.replace(rest).is_none(),
-                "edition" if has_edition => rest
-                    .parse()
-                    .is_ok_and(|number| edition.replace(number).is_none()),
-                "answer" => parse_answer(rest)
-                    .map(|answer| answers.push(answer))
-                    .is_some(),
-                "checksum" => checksum.replace(rest).is_none(),
-                _ => false,
-            };
-            if !is_valid {
-                return Err(HomeworkError::InvalidLine(number));
-            }
-        }
-        let student = student.ok_or(HomeworkError::Missing("name"))?;
-        let lesson = lesson.ok_or(HomeworkError::Missing("lesson"))?;
-        let checksum = checksum.ok_or(HomeworkError::Missing("checksum"))?;
-        if has_edition && edition.is_none() {
-            return Err(HomeworkError::Missing("edition"));
-        }
-        let mut homework = Self {
-            lesson: (lesson != CUSTOM_LESSON).then(|| lesson.to_owned()),
-            student: student.to_owned(),
-            answers,
-            script,
-            is_edited: false,
-        };
-        homework.is_edited = checksum != checksum_of(&homework.body(edition));
-        let edition = edition.unwrap_or(FIRST_EDITION);
-        if !homework.is_edited && edition > current_edition(lesson) {
+        let header = lines.next().and_then(|(_, line)| line.strip_prefix(HEADER));
+        let version = header.ok_or(HomeworkError::NotHomework)?.trim().parse();
+        let Ok(version @ 1..=VERSION) = version else {
             return Err(HomeworkError::UnsupportedVersion);
+        };
+        let mut parser = Parser::default();
+        parser.sessions.extend((version < VERSION).then(Vec::new));
+        for (number, line) in lines {
+            parser
+                .parse_line(version, line)
+                .ok_or(HomeworkError::InvalidLine(number))?;
         }
-        homework.is_edited |= edition != homework.edition();
-        Ok(homework)
+        parser.finish(version)
     }
 
-    /// Returns the text above the checksum line. Without an edition, the text has version 1.
-    fn body(&self, edition: Option<u32>) -> String {
-        let version = match (edition, self.student_id()) {
-            (None, _) => 1,
-            (Some(_), None) => 2,
-            (Some(_), Some(_)) => 3,
-        };
+    /// Returns the text above the checksum line.
+    fn body(&self) -> String {
         let lesson = self.lesson.as_deref().unwrap_or(CUSTOM_LESSON);
-        let mut text = format!(
-            "{HEADER} {version}\nname {}\nlesson {lesson}\n",
-            self.student
-        );
-        if let Some(edition) = edition {
-            text += &format!("edition {edition}\n");
+        let facts = [
+            (
+                "release",
+                self.recorded
+                    .as_ref()
+                    .map(|recorded| recorded.release.clone()),
+            ),
+            ("name", Some(self.student.clone())),
+            (
+                "student-id",
+                Some(self.student_id.clone()).filter(|id| !id.is_empty()),
+            ),
+            ("lesson", Some(lesson.to_owned())),
+            ("edition", Some(self.edition.to_string())),
+            ("assignment", self.assignment.map(|id| id.to_string())),
+            ("attempt", self.attempt_id.map(|id| format!("{id:016x}"))),
+            ("hints", self.hints.map(|count| count.to_string())),
+            ("handed-in", self.handed_in.map(|time| time.to_string())),
+        ];
+        let mut text = format!("{HEADER} {VERSION}\n");
+        for (keyword, value) in facts {
+            text.extend(value.map(|value| format!("{keyword} {value}\n")));
         }
+        text.extend(
+            self.recorded
+                .as_ref()
+                .map(|recorded| recorded.grade.to_string()),
+        );
         for (step, choice) in &self.answers {
             text += &format!("answer {} {}\n", step + 1, choice + 1);
         }
-        for line in self.script.lines() {
-            text.extend([format!("| {line}").trim_end(), "\n"]);
-        }
-        text
+        text + &sessions_text(&self.scripts)
     }
 }
 
+pub(super) fn sessions_text(scripts: &[String]) -> String {
+    let mut text = String::new();
+    for (index, script) in scripts.iter().enumerate() {
+        let mut first_lines = scripts[0].lines().filter(|_| index > 0);
+        text += "session\n";
+        for line in script.lines() {
+            match first_lines.next() == Some(line) && line.len() >= MIN_SAME_LINE_BYTES {
+                true => text.extend([SAME_LINE, "\n"]),
+                false => text.extend([format!("| {line}").trim_end(), "\n"]),
+            }
+        }
+    }
+    text
+}
+
+/// Homework of an earlier format has no result, so its text only serves to compare it.
 impl fmt::Display for Homework {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // A custom lesson has no editions, because its text is in the session. Without an attempt ID, it
-        // needs nothing of version 2.
-        let has_edition =
-            self.lesson.is_some() || self.attempt_id().is_some() || self.student_id().is_some();
-        let body = self.body(has_edition.then(|| self.edition()));
+        let body = self.body();
         writeln!(f, "{body}checksum {}", checksum_of(&body))
     }
-}
-
-fn checksum_of(body: &str) -> String {
-    format!("{:016x}", StateHash::new().bytes(body.as_bytes()).finish())
 }
 
 fn is_valid_name(name: &str) -> bool {

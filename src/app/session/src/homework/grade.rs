@@ -1,173 +1,229 @@
-//! Checks homework by replaying its session.
+//! The result of a student's sessions. The student's app and the grade book both get it from [`Grade::of`].
+//!
+//! A grade holds all that the grade book shows of the lesson, so that it can be read without the lesson.
 
-use bytes::Bytes;
+use std::fmt;
 
-use super::{Homework, is_within_time_limit, puzzle::replay_puzzle, review::seek};
+use super::{puzzle::replay_puzzle, review::seek, single_line};
 use crate::{
     Seek, Session,
-    play::{self, CUSTOM_LESSON_FILE, LessonSource},
-    script::Playback,
+    play::{self, LessonSource, TaskStatus},
 };
-use lesson::{Lesson, current_edition, earlier_edition_text, parse};
-use units::sentences;
+use lesson::{Lesson, Step, Text};
+use units::StateHash;
 
-/// The result of replaying a student's session.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct AskedQuestion {
+    /// The index of the question's step.
+    pub step: usize,
+    pub text: Text,
+    pub choices: Vec<Text>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Grade {
-    /// The text of the lesson that the student worked through.
-    pub lesson_text: String,
-    /// For each step, whether the session completes it.
+    pub title: Text,
+    /// Identifies a teacher's own exercise by what it asks and checks, so that it can get another title.
+    pub content_id: Option<u64>,
+    pub questions: Vec<AskedQuestion>,
+    /// Whether only the teacher's copy of the lesson tells the right choices. Otherwise each is the first.
+    pub needs_answer_key: bool,
     pub steps_done: Vec<bool>,
+    pub tasks_solved: Vec<bool>,
+    /// The goals of the tasks that were begun but not solved, and whether each is met.
+    pub open_goals: Vec<(Text, bool)>,
 }
 
-sentences! {
-    /// The reason why a student's session cannot be graded.
-    #[derive(Clone, Debug, PartialEq, Eq)]
-    pub enum ReplayError;
-
-    InvalidScript(line: usize)
-        "the session cannot be replayed beyond its line {line}",
-        "会话从第 {line} 行起无法重放";
-    TooLong
-        "the session lasts more than 12 simulated hours, or a step depends on a request that is no longer stored",
-        "会话的模拟时间超过 12 小时，或者某一步依赖的请求已不再保留";
-    Diverged
-        "replaying the session gives a different result than the student saved",
-        "重放会话的结果与学生保存的不同";
-    WrongLesson
-        "the session does not belong to this lesson",
-        "会话不属于这一课";
-}
-
-impl std::error::Error for ReplayError {}
-
-impl Homework {
-    /// Replays the session to find the steps that it completes.
-    ///
-    /// `built_in_text` is the current text of the built-in lesson that the homework names, if it
-    /// names one. Homework for an earlier edition is graded with that edition's text instead.
-    /// `database` is the snapshot that the lesson starts from, if it has one.
-    ///
-    /// # Errors
-    /// Fails if the session cannot be reproduced, or belongs to something else.
-    pub fn grade(
-        &self,
-        built_in_text: &str,
-        database: Option<&Bytes>,
-    ) -> Result<Grade, ReplayError> {
-        Ok(self.grade_with_goals(built_in_text, database)?.0)
-    }
-
-    /// Also returns which goals are met, if the session ends in a task whose rules were kept.
-    #[doc(hidden)]
-    pub fn grade_with_goals(
-        &self,
-        built_in_text: &str,
-        database: Option<&Bytes>,
-    ) -> Result<(Grade, Vec<bool>), ReplayError> {
-        let (grade, goals, _) = self.grade_with_tasks(built_in_text, database)?;
-        Ok((grade, goals))
-    }
-
-    /// Also returns, for each task, whether any branch solves it. [`Grade::steps_done`] instead
-    /// assumes that the steps before the session's task are done.
-    #[doc(hidden)]
-    pub fn grade_with_tasks(
-        &self,
-        built_in_text: &str,
-        database: Option<&Bytes>,
-    ) -> Result<(Grade, Vec<bool>, Vec<bool>), ReplayError> {
-        let invalid = |error: crate::script::ScriptError| ReplayError::InvalidScript(error.line);
-        let mut playback = Playback::new(&self.script).map_err(invalid)?;
-        if !is_within_time_limit(playback.script()) {
-            return Err(ReplayError::TooLong);
+impl Grade {
+    /// A step counts if any branch of any session ends with it done. Returns `None` if the lesson is a
+    /// puzzle, but the session is not.
+    pub fn of(sessions: &[Session], lesson: &Lesson) -> Option<Self> {
+        // The result must not depend on which of a lesson's files the caller has loaded.
+        let mut lesson = lesson.clone();
+        lesson.supply_programs([]);
+        if let Some(database) = &mut lesson.database {
+            database.bytes.clear();
         }
-        if let Some(file) = database {
-            playback.supply_file(file);
-        }
-        while !playback.play_next_events(u64::MAX).map_err(invalid)? {}
-        if playback.has_hash_mismatch() {
-            return Err(ReplayError::Diverged);
-        }
-        let session = playback.into_session();
-        let lesson_text = match (session.lesson(), &self.lesson) {
-            (Some(LessonSource::Own(text)), None) => text,
-            (Some(LessonSource::Course(name)), Some(named)) if name == *named => {
-                let edition = session.lesson_edition();
-                let current = (edition == current_edition(&name)).then_some(built_in_text);
-                let text = current.or_else(|| earlier_edition_text(&name, edition));
-                text.ok_or(ReplayError::WrongLesson)?.to_owned()
-            }
-            _ => return Err(ReplayError::WrongLesson),
+        let ends: Vec<Session> = sessions.iter().flat_map(playhead_and_branch_ends).collect();
+        let tasks = &lesson.steps[lesson.guided_steps().len()..];
+        let tasks_solved: Vec<bool> = match lesson.puzzle() {
+            Some(_) => vec![replay_puzzle(sessions.first()?, &lesson)?.is_won()],
+            None => tasks.iter().map(|task| is_solved(&ends, task)).collect(),
         };
-        let lesson = self
-            .lesson_model(&lesson_text)
-            .ok_or(ReplayError::WrongLesson)?;
-        let task = lesson
-            .steps
+        let unsolved = tasks
             .iter()
-            .find_map(|step| play::task_status(&session, step));
-        let goals = task
-            .filter(|task| !task.is_broken)
-            .unwrap_or_default()
-            .goals;
-        let grade = Grade {
-            steps_done: match lesson.puzzle() {
-                Some(_) => vec![
-                    replay_puzzle(&session, &lesson)
-                        .ok_or(ReplayError::WrongLesson)?
-                        .is_won(),
-                ],
-                None => play::progress_with_own_numbers(&session, &lesson),
-            },
-            lesson_text,
+            .zip(&tasks_solved)
+            .filter(|(_, is_solved)| !**is_solved);
+        let is_own = matches!(sessions.first()?.lesson()?, LessonSource::Own(_));
+        let question = |(step, question): (usize, &lesson::Question)| AskedQuestion {
+            step,
+            text: plain(&question.text),
+            choices: Vec::from_iter(question.choices.iter().map(|choice| plain(&choice.text))),
         };
-        let mut steps = lesson.steps.iter().zip(&grade.steps_done);
-        if steps.any(|(step, is_done)| !is_done && play::is_uncheckable(&session, step)) {
-            return Err(ReplayError::TooLong);
-        }
-        let tasks_solved = match lesson.puzzle() {
-            Some(_) => grade.steps_done.clone(),
-            None => solved_tasks(&session, &lesson),
-        };
-        Ok((grade, goals, tasks_solved))
-    }
-
-    /// Parses the text of this homework's lesson, as the variant that the student worked through.
-    #[doc(hidden)]
-    pub fn lesson_model(&self, text: &str) -> Option<Lesson> {
-        let Some(name) = &self.lesson else {
-            return parse(CUSTOM_LESSON_FILE, text).ok();
-        };
-        let lesson = parse(lesson::base_lesson_name(name), text).ok()?;
-        let lesson = lesson.with_edition(self.edition());
-        Some(if lesson.name == *name {
-            lesson
-        } else {
-            lesson.with_rule_disabled()
+        Some(Self {
+            title: plain(&lesson.title),
+            content_id: lesson.source.as_deref().filter(|_| is_own).map(content_id),
+            questions: lesson.questions().map(question).collect(),
+            needs_answer_key: lesson.hides_answers,
+            open_goals: Vec::from_iter(unsolved.flat_map(|(task, _)| goals(sessions, task))),
+            steps_done: [guided_steps_done(&ends, &lesson), tasks_solved.clone()].concat(),
+            tasks_solved,
         })
     }
 
-    /// Returns how many of the lesson's questions the student answered correctly, and how many
-    /// questions there are.
-    #[doc(hidden)]
-    pub fn score_for_model(&self, lesson: &Lesson) -> (usize, usize) {
-        let questions = || lesson.questions().map(|(step, _)| self.answer(step));
-        (
-            questions().filter(|answer| *answer == Some(0)).count(),
-            questions().count(),
-        )
+    /// Parses the text that `Display` writes.
+    pub fn parse(text: &str) -> Option<Self> {
+        let mut grade = Self::default();
+        for line in text.lines() {
+            let (keyword, rest) = line.split_once(' ').unwrap_or((line, ""));
+            grade.parse_line(keyword, rest)?;
+        }
+        Some(grade)
+    }
+
+    /// Returns `None` if the line is not a valid line of a grade.
+    pub(super) fn parse_line(&mut self, keyword: &str, rest: &str) -> Option<()> {
+        let text = |text: &str| Text {
+            en: text.to_owned(),
+            zh: text.to_owned(),
+        };
+        let flags = |text: &str| text.chars().map(parse_flag).collect::<Option<Vec<_>>>();
+        let (first, others) = rest.split_once(' ').unwrap_or((rest, ""));
+        match keyword {
+            "title" => self.title = text(rest),
+            "content" => self.content_id = Some(u64::from_str_radix(rest, 16).ok()?),
+            "answers" if rest == "hidden" => self.needs_answer_key = true,
+            "question" => self.questions.push(AskedQuestion {
+                step: first.parse::<usize>().ok()?.checked_sub(1)?,
+                text: text(others),
+                choices: Vec::new(),
+            }),
+            "choice" => self.questions.last_mut()?.choices.push(text(rest)),
+            "goal" => {
+                let is_met = parse_flag(first.parse().ok()?)?;
+                self.open_goals.push((text(others), is_met));
+            }
+            "zh" => rest.clone_into(&mut self.last_text().zh),
+            "steps" => self.steps_done = flags(rest)?,
+            "tasks" => self.tasks_solved = flags(rest)?,
+            _ => return None,
+        }
+        Some(())
+    }
+
+    /// Returns the text that a `zh` line translates.
+    fn last_text(&mut self) -> &mut Text {
+        match (self.open_goals.last_mut(), self.questions.last_mut()) {
+            (Some((goal, _)), _) => goal,
+            (None, Some(question)) => question.choices.last_mut().unwrap_or(&mut question.text),
+            (None, None) => &mut self.title,
+        }
     }
 }
 
-fn solved_tasks(session: &Session, lesson: &Lesson) -> Vec<bool> {
-    let is_solved = |step| {
-        let solves =
-            |end: &Session| play::task_status(end, step).is_some_and(|status| status.is_solved());
-        let mut ends =
-            (0..session.branches.len()).filter_map(|branch| seek(session, branch, Seek::Now));
-        solves(session) || ends.any(|end| solves(&end))
-    };
-    let tasks = lesson.steps.iter().filter(|step| step.task.is_some());
-    tasks.map(is_solved).collect()
+impl fmt::Display for Grade {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut write_text = |start: &str, text: &Text| match text.zh == text.en {
+            true => writeln!(f, "{start} {}", text.en),
+            false => writeln!(f, "{start} {}\nzh {}", text.en, text.zh),
+        };
+        write_text("title", &self.title)?;
+        for question in &self.questions {
+            write_text(&format!("question {}", question.step + 1), &question.text)?;
+            for choice in &question.choices {
+                write_text("choice", choice)?;
+            }
+        }
+        for (goal, is_met) in &self.open_goals {
+            write_text(&format!("goal {}", u8::from(*is_met)), goal)?;
+        }
+        if self.needs_answer_key {
+            writeln!(f, "answers hidden")?;
+        }
+        if let Some(id) = self.content_id {
+            writeln!(f, "content {id:016x}")?;
+        }
+        for (keyword, flags) in [("steps", &self.steps_done), ("tasks", &self.tasks_solved)] {
+            let digits = flags.iter().map(|flag| if *flag { '1' } else { '0' });
+            if !flags.is_empty() {
+                writeln!(f, "{keyword} {}", String::from_iter(digits))?;
+            }
+        }
+        Ok(())
+    }
+}
+
+fn parse_flag(digit: char) -> Option<bool> {
+    digit.to_digit(2).map(|bit| bit == 1)
+}
+
+fn plain(text: &Text) -> Text {
+    Text {
+        en: single_line(&text.en),
+        zh: single_line(&text.zh),
+    }
+}
+
+fn playhead_and_branch_ends(session: &Session) -> impl Iterator<Item = Session> {
+    let others = (0..session.branches.len())
+        .filter(|branch| *branch != session.current_branch || session.is_in_past());
+    std::iter::once(session.clone())
+        .chain(others.filter_map(|branch| seek(session, branch, Seek::Now)))
+}
+
+fn is_solved(ends: &[Session], task: &Step) -> bool {
+    let mut statuses = ends.iter().filter_map(|end| play::task_status(end, task));
+    statuses.any(|status| status.is_solved())
+}
+
+fn guided_steps_done(ends: &[Session], lesson: &Lesson) -> Vec<bool> {
+    let mut done = vec![false; lesson.guided_steps().len()];
+    for end in ends {
+        // A task's session says nothing about the steps before it.
+        if done.contains(&false) && play::task_setup_inputs(end).is_none() {
+            let here = play::progress_with_own_numbers(end, lesson);
+            done.iter_mut()
+                .zip(here)
+                .for_each(|(done, is_done)| *done |= is_done);
+        }
+    }
+    done
+}
+
+/// Returns the listed goals of a task in which no rule was broken, and whether each is met.
+fn goals(sessions: &[Session], step: &Step) -> Vec<(Text, bool)> {
+    let status = sessions
+        .iter()
+        .find_map(|session| play::task_status(session, step));
+    let TaskStatus { goals, .. } = status
+        .filter(|status| !status.is_broken)
+        .unwrap_or_default();
+    let texts = step.task.iter().flat_map(|task| &task.goals).map(plain);
+    let listed = texts.zip(goals).filter(|(text, _)| !text.en.is_empty());
+    listed.collect()
+}
+
+/// Hashes the lines of a lesson that decide what a student has to do.
+fn content_id(text: &str) -> u64 {
+    const PROSE: [&str; 11] = [
+        "",
+        "format",
+        "title",
+        "about",
+        "recap",
+        "reference",
+        "say",
+        "then",
+        "hint",
+        "goal",
+        "feedback",
+    ];
+    let mut hash = StateHash::new();
+    for line in text.lines().map(str::trim) {
+        let keyword = line.split_whitespace().next().unwrap_or_default();
+        if !line.starts_with('#') && !PROSE.contains(&keyword) {
+            hash.bytes(line.as_bytes());
+        }
+    }
+    hash.finish()
 }

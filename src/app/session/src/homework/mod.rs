@@ -1,72 +1,109 @@
-//! Homework: a student's answers to a lesson's questions, together with the session in which the
-//! student worked through the lesson.
+//! Homework: a student's answers to a lesson's questions, the sessions in which the student worked, and
+//! their result. The guided steps have one session, and each task has another.
 //!
-//! The text format is documented in `src/app/session/README.md`. Its checksum detects truncation and casual
-//! edits. It is not a signature: anyone can compute it.
+//! The text format is documented in `src/app/session/README.md`.
 
-mod attempt;
+mod assignment;
+mod earlier_formats;
 mod format;
 mod grade;
+mod limits;
 mod puzzle;
+mod replay;
 mod review;
 
+pub use assignment::AssignmentId;
 pub use format::{HomeworkError, is_homework};
-pub use grade::{Grade, ReplayError};
-#[doc(hidden)]
+pub use grade::{AskedQuestion, Grade};
+pub use limits::{is_within_size_limit, script_to_hand_in, without_last_command};
 pub use puzzle::puzzle_session;
-#[doc(hidden)]
+pub use replay::ReplayError;
 pub use review::Review;
 
 use crate::{
     Session,
-    play::LessonSource,
-    script::{Script, Style},
+    play::{CUSTOM_LESSON_FILE, LessonSource},
+    provenance::RELEASE,
 };
-use lesson::FIRST_EDITION;
-use units::Micros;
-
-/// The maximum simulated time of a session, summed over its branches. It bounds the cost of a replay.
-const MAX_SIMULATED_TIME: Micros = Micros::from_secs(12 * 3_600);
+use lesson::Lesson;
 
 /// A student's submission for one lesson.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Homework {
-    /// The name of a built-in lesson. `None` for a custom lesson, whose text is in the session.
+    /// The name of a built-in lesson. `None` for a custom lesson, whose text is in the sessions.
     pub lesson: Option<String>,
+    /// The edition of the lesson that the student worked through.
+    pub edition: u32,
+    /// `None` if the student's link had no ID.
+    pub assignment: Option<AssignmentId>,
     pub student: String,
-    /// The zero-based step and choice of each answer, in step order. Choices are counted as in the
-    /// lesson file, where the correct one is first.
+    /// The ID that the student's school uses. Empty if the student gave none.
+    pub student_id: String,
+    /// Honest sessions can be identical, so only this random ID shows that one attempt was saved under two
+    /// names.
+    pub attempt_id: Option<u64>,
+    /// The number of hints used.
+    pub hints: Option<usize>,
+    /// The Unix time in seconds, by the student's clock.
+    pub handed_in: Option<u64>,
+    /// The zero-based step and choice of each answer, in step order. Choices are counted as in the lesson's
+    /// text.
     pub answers: Vec<(usize, usize)>,
-    /// The student's session, as a script.
-    pub script: String,
+    /// The student's sessions.
+    pub scripts: Vec<String>,
+    /// `None` in formats 1 to 3.
+    pub recorded: Option<RecordedGrade>,
     /// Whether the text was changed after the app saved it.
     pub is_edited: bool,
 }
 
+/// The result that the student was shown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RecordedGrade {
+    /// The release that computed it.
+    pub release: String,
+    pub grade: Grade,
+}
+
 impl Homework {
-    /// The maximum size of a submission's text.
+    /// The maximum size of a submission's sessions, as text.
     pub const MAX_BYTES: usize = 1_000_000;
 
-    /// Creates the submission for a lesson's session. Returns `None` if the session does not belong
-    /// to a lesson, or exceeds the size or time limit.
-    pub fn new(session: &Session, student: &str, answers: Vec<(usize, usize)>) -> Option<Self> {
-        let saved = session.to_script().filter(is_within_time_limit)?;
-        let homework = Self {
-            lesson: match session.lesson()? {
-                LessonSource::Course(name) => Some(name),
-                LessonSource::Own(_) => None,
-            },
-            student: student.replace(char::is_control, " ").trim().to_owned(),
-            answers,
-            script: saved.to_text(Style::Readable),
-            is_edited: false,
+    /// Grades a student's sessions, and returns their submission without the student's details. A custom
+    /// lesson is read from the sessions instead of `built_in`. Returns `None` if the sessions do not belong
+    /// to a lesson, or one exceeds the time limit.
+    pub fn new(sessions: &[Session], built_in: &Lesson) -> Option<Self> {
+        let first = sessions.first()?;
+        let (name, grade) = match first.lesson()? {
+            LessonSource::Course(name) => (Some(name), Grade::of(sessions, built_in)?),
+            LessonSource::Own(text) => {
+                let own = lesson::parse(CUSTOM_LESSON_FILE, &text).ok()?;
+                (None, Grade::of(sessions, &own)?)
+            }
         };
-        (homework.to_string().len() <= Self::MAX_BYTES).then_some(homework)
+        Some(Self {
+            lesson: name,
+            edition: first.lesson_edition(),
+            scripts: sessions
+                .iter()
+                .map(script_to_hand_in)
+                .collect::<Option<_>>()?,
+            recorded: Some(RecordedGrade {
+                release: RELEASE.to_owned(),
+                grade,
+            }),
+            ..Self::default()
+        })
     }
 
-    /// Returns the edition of the lesson that the student worked through.
-    pub fn edition(&self) -> u32 {
-        Script::parse(&self.script).map_or(FIRST_EDITION, |script| script.lesson_edition())
+    /// Sets the student's name and ID, as they were typed.
+    #[must_use]
+    pub fn signed(self, name: &str, id: &str) -> Self {
+        Self {
+            student: single_line(name),
+            student_id: single_line(id),
+            ..self
+        }
     }
 
     /// Returns the choice that the student made in a step.
@@ -74,12 +111,36 @@ impl Homework {
         let answer = self.answers.iter().find(|(answered, _)| *answered == step);
         answer.map(|(_, choice)| *choice)
     }
+
+    /// Returns the result that another release recorded. This release cannot check it by replay.
+    pub fn grade_of_other_release(&self) -> Option<&RecordedGrade> {
+        self.recorded
+            .as_ref()
+            .filter(|recorded| recorded.release != RELEASE)
+    }
+
+    /// Returns the student's name in a form that ignores case and spaces.
+    fn normalized_name(&self) -> String {
+        self.student.to_lowercase().split_whitespace().collect()
+    }
+
+    /// Returns the other names under which this attempt appears in `all`.
+    pub fn other_names<'a>(&self, all: impl IntoIterator<Item = &'a Self>) -> Vec<&'a str> {
+        let (id, mut names) = (self.attempt_id, Vec::new());
+        for other in all
+            .into_iter()
+            .filter(|other| id.is_some() && other.attempt_id == id)
+        {
+            if other.normalized_name() != self.normalized_name()
+                && !names.contains(&other.student.as_str())
+            {
+                names.push(&other.student);
+            }
+        }
+        names
+    }
 }
 
-fn is_within_time_limit(script: &Script) -> bool {
-    let durations = script.branches.iter().map(|branch| {
-        let start = branch.fork.map_or(Micros::ZERO, |fork| fork.at.place.time);
-        branch.end.time.since(start).0
-    });
-    durations.fold(0, u64::saturating_add) <= MAX_SIMULATED_TIME.0
+fn single_line(text: &str) -> String {
+    text.replace(char::is_control, " ").trim().to_owned()
 }

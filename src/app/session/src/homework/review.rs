@@ -1,4 +1,5 @@
-//! Lists what a student did, for the teacher: the commands on every branch, without the lesson's setup.
+//! Lists what a student did, for the teacher: the commands on every branch of every session,
+//! without the lesson's setup.
 
 use super::puzzle::replay_puzzle;
 use crate::{
@@ -17,6 +18,8 @@ pub struct ReviewedCommand {
     pub task: Option<usize>,
     /// Whether the student undid something just before this command.
     pub follows_undo: bool,
+    /// The index of the command's session.
+    pub session: usize,
     /// The command's branch, the position before it, and that of the next command.
     place: Option<(usize, Position, Seek)>,
 }
@@ -24,7 +27,7 @@ pub struct ReviewedCommand {
 #[derive(Debug)]
 pub struct Review {
     pub commands: Vec<ReviewedCommand>,
-    session: Session,
+    sessions: Vec<Session>,
     game: Option<Game>,
 }
 
@@ -38,7 +41,13 @@ pub(super) fn seek(session: &Session, branch: usize, to: Seek) -> Option<Session
     Some(copy)
 }
 
-fn commands_on_branch(session: &Session, lesson: &Lesson, index: usize) -> Vec<ReviewedCommand> {
+fn commands_on_branch(
+    sessions: &[Session],
+    number: usize,
+    lesson: &Lesson,
+    index: usize,
+) -> Vec<ReviewedCommand> {
+    let session = &sessions[number];
     let branch = &session.branches[index];
     let (task, setup) = seek(session, index, Seek::Now)
         .and_then(|end| play::task_setup_inputs(&end))
@@ -75,6 +84,7 @@ fn commands_on_branch(session: &Session, lesson: &Lesson, index: usize) -> Vec<R
             text,
             task,
             follows_undo: false,
+            session: number,
             place: Some((index, at, end)),
         });
     }
@@ -82,38 +92,45 @@ fn commands_on_branch(session: &Session, lesson: &Lesson, index: usize) -> Vec<R
 }
 
 impl Review {
-    /// `session` is the replayed script of a submission.
-    pub fn new(session: Session, lesson: &Lesson) -> Self {
-        let game = replay_puzzle(&session, lesson);
+    /// `sessions` are the replayed scripts of a submission.
+    pub fn new(sessions: Vec<Session>, lesson: &Lesson) -> Self {
+        let game = sessions
+            .first()
+            .and_then(|session| replay_puzzle(session, lesson));
         let moves = game.iter().flat_map(Game::moves);
         let mut commands: Vec<_> = moves
             .map(|played| ReviewedCommand {
                 text: played.to_string(),
                 task: None,
                 follows_undo: false,
+                session: 0,
                 place: None,
             })
             .collect();
-        for index in 0..session.branches.len() {
-            let mut more = commands_on_branch(&session, lesson, index);
-            if let Some((last, next)) = commands.last().zip(more.first_mut()) {
-                next.follows_undo = last.task == next.task;
+        for (number, session) in sessions.iter().enumerate() {
+            for index in 0..session.branches.len() {
+                let mut more = commands_on_branch(&sessions, number, lesson, index);
+                if let Some((last, next)) = commands.last().zip(more.first_mut()) {
+                    next.follows_undo = last.task == next.task;
+                }
+                commands.append(&mut more);
             }
-            commands.append(&mut more);
         }
         Self {
             commands,
-            session,
+            sessions,
             game,
         }
     }
 
     /// Returns the session after the command with this index, and what the shells printed meanwhile.
     pub fn result(&self, index: usize) -> Option<(Session, Vec<String>)> {
-        let [before, mut after] = match (self.commands.get(index)?.place, &self.game) {
+        let command = self.commands.get(index)?;
+        let session = &self.sessions[command.session];
+        let [before, mut after] = match (command.place, &self.game) {
             (Some((branch, start, end)), _) => [
-                seek(&self.session, branch, Seek::At(start))?,
-                seek(&self.session, branch, end)?,
+                seek(session, branch, Seek::At(start))?,
+                seek(session, branch, end)?,
             ],
             (None, game) => game.as_ref().map(|game| {
                 [index, index + 1].map(|turns| game.rewound(turns).session().clone())

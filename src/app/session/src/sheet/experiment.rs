@@ -8,7 +8,7 @@ use units::{Arrange, Rng, StateHash};
 pub const RUNS_PER_EXPERIMENT: usize = 12;
 
 /// The results of all runs of an experiment.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Outcome {
     /// The measured values, indexed by quantity and then by run.
     pub measured: Vec<Vec<u64>>,

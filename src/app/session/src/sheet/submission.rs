@@ -2,9 +2,11 @@
 //! tolerates the small changes that people and editors make when saving it.
 //!
 //! ```text
-//! etcdscope sheet 1
+//! etcdscope sheet 2
+//! release 0.2.0                           not in version 1
 //! sheet leader
 //! name Ada Lovelace
+//! student-id 2027001                      optional
 //! predicted leaderless-ms 100
 //! measured leaderless-ms 1432 1210 …      one number for each run
 //! hash 0123456789abcdef
@@ -12,17 +14,17 @@
 //! | 31.200s $ etcdctl member list
 //! explanation They wait for a whole election timeout.
 //! | Then they vote.                       a continuation line of the explanation
+//! checksum 0123456789abcdef               not in version 1
 //! ```
 
 use std::fmt;
 
 use super::{Attempt, Measure, Outcome, Sheet};
+use crate::provenance::{RELEASE, checksum_of, is_valid_release};
 use units::sentences;
 
 /// The words on the first line of a submission, before the version number.
 const HEADER: [&str; 2] = ["etcdscope", "sheet"];
-
-const VERSION: &str = "1";
 
 /// A completed lab sheet that a student submits.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,12 +32,18 @@ pub struct Submission {
     pub sheet: Sheet,
     /// The student's name.
     pub name: String,
+    /// The ID that the student's school uses. Empty if the student gave none.
+    pub student_id: String,
+    /// The release that measured the outcome. `None` in version 1, which has no student ID or checksum either.
+    pub release: Option<String>,
     /// The student's predictions, one for each quantity that must be predicted.
     pub predicted: Vec<u64>,
     pub outcome: Outcome,
     /// The script of the student's attempt at a challenge. Empty for other lab sheets.
     pub attempt: String,
     pub explanation: String,
+    /// Whether the text was changed after the app saved it.
+    pub is_edited: bool,
 }
 
 /// An error in the text of a submitted lab sheet, with its line number.
@@ -56,11 +64,11 @@ sentences! {
     pub enum SubmissionErrorKind;
 
     NoSheet
-        "not a valid lab sheet: the first line must be \"etcdscope sheet 1\"",
-        "不是有效的实验单：第一行应为 etcdscope sheet 1";
+        "not a valid lab sheet: the first line must start with \"etcdscope sheet\"",
+        "不是有效的实验单：第一行应以 etcdscope sheet 开头";
     Version(version: String)
-        "unsupported lab sheet version {version}: only version 1 is supported",
-        "不支持实验单版本 {version}：仅支持版本 1";
+        "unsupported lab sheet version {version}: it was saved by a newer version of etcdscope",
+        "不支持实验单版本 {version}：它由更新版本的 etcdscope 保存";
     Keyword(word: String)
         "unknown keyword {word}: if this line is part of your explanation, start it with |",
         "未知的关键字 {word}：如果这一行是解释的续行，请以 | 开头";
@@ -141,24 +149,31 @@ impl Submission {
         let all = (1..).zip(text.lines());
         let mut lines = all.filter(|(_, line)| !line.trim().is_empty());
         let (first, line) = lines.next().unwrap_or((1, ""));
-        check_header(line).map_err(at(first))?;
-        let mut parser = SubmissionParser::default();
+        let mut parser = SubmissionParser {
+            is_first_version: parse_version(line).map_err(at(first))? == 1,
+            ..SubmissionParser::default()
+        };
         for (number, line) in lines {
             parser.parse_line(line).map_err(at(number))?;
         }
         parser.finish().map_err(at(text.lines().count() + 1))
     }
+
+    /// Returns the release that measured the outcome, unless this release can check it by running it again.
+    pub fn other_release(&self) -> Option<&str> {
+        self.release
+            .as_deref()
+            .filter(|release| *release != RELEASE)
+    }
 }
 
-fn check_header(line: &str) -> Result<(), SubmissionErrorKind> {
+fn parse_version(line: &str) -> Result<u32, SubmissionErrorKind> {
     let words: Vec<String> = line.split_whitespace().map(str::to_lowercase).collect();
     match words.as_slice() {
-        [a, b, version] if [a, b] == HEADER => {
-            let known = version == VERSION;
-            known
-                .then_some(())
-                .ok_or(SubmissionErrorKind::Version(version.clone()))
-        }
+        [a, b, version] if [a, b] == HEADER => match version.parse() {
+            Ok(known @ 1..=2) => Ok(known),
+            _ => Err(SubmissionErrorKind::Version(version.clone())),
+        },
         _ => Err(SubmissionErrorKind::NoSheet),
     }
 }
@@ -166,6 +181,10 @@ fn check_header(line: &str) -> Result<(), SubmissionErrorKind> {
 /// The fields of a submission that have been parsed so far.
 #[derive(Default)]
 struct SubmissionParser {
+    is_first_version: bool,
+    release: Option<String>,
+    student_id: Option<String>,
+    checksum: Option<String>,
     sheet: Option<Sheet>,
     name: Option<String>,
     predicted: Vec<Option<u64>>,
@@ -199,12 +218,15 @@ impl SubmissionParser {
                 self.measured = sheet.measures().iter().map(|_| None).collect();
                 Ok(())
             }
-            "name" => {
-                let fits = (1..=Submission::NAME_MAX).contains(&rest.chars().count());
-                let name = fits
-                    .then(|| rest.to_owned())
-                    .ok_or(SubmissionErrorKind::Name)?;
-                set_once(&mut self.name, "name", name)
+            "name" => set_once(&mut self.name, "name", parse_name(rest)?),
+            "student-id" if !self.is_first_version => {
+                set_once(&mut self.student_id, "student-id", parse_name(rest)?)
+            }
+            "release" if !self.is_first_version && is_valid_release(rest) => {
+                set_once(&mut self.release, "release", rest.to_owned())
+            }
+            "checksum" if !self.is_first_version => {
+                set_once(&mut self.checksum, "checksum", rest.to_owned())
             }
             "predicted" => {
                 let (index, numbers) = self.parse_measure_values(rest, 1)?;
@@ -284,9 +306,11 @@ impl SubmissionParser {
         };
         let predicted: Option<Vec<u64>> = self.predicted.into_iter().collect();
         let measured: Option<Vec<Vec<u64>>> = self.measured.into_iter().collect();
-        Ok(Submission {
+        let mut submission = Submission {
             sheet,
             name,
+            student_id: self.student_id.unwrap_or_default(),
+            release: self.release,
             predicted: predicted.ok_or(SubmissionErrorKind::Missing("predicted"))?,
             outcome: Outcome {
                 measured: measured.ok_or(SubmissionErrorKind::Missing("measured"))?,
@@ -294,8 +318,25 @@ impl SubmissionParser {
             },
             attempt,
             explanation,
-        })
+            is_edited: false,
+        };
+        if !self.is_first_version {
+            if submission.release.is_none() {
+                return Err(SubmissionErrorKind::Missing("release"));
+            }
+            let checksum = self
+                .checksum
+                .ok_or(SubmissionErrorKind::Missing("checksum"))?;
+            submission.is_edited = checksum != checksum_of(&Body(&submission).to_string());
+        }
+        Ok(submission)
     }
+}
+
+fn parse_name(text: &str) -> Result<String, SubmissionErrorKind> {
+    let fits = (1..=Submission::NAME_MAX).contains(&text.chars().count());
+    fits.then(|| text.to_owned())
+        .ok_or(SubmissionErrorKind::Name)
 }
 
 fn set_once<T>(
@@ -323,26 +364,52 @@ fn sanitize_text(text: &str) -> String {
 
 impl fmt::Display for Submission {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let [project, sheet] = HEADER;
-        writeln!(f, "{project} {sheet} {VERSION}")?;
-        writeln!(f, "sheet {}", self.sheet.name())?;
-        writeln!(f, "name {}", sanitize_text(&self.name).replace('\n', " "))?;
-        for (measure, value) in self.sheet.predicted_measures().zip(&self.predicted) {
+        let body = Body(self).to_string();
+        match self.release {
+            Some(_) => writeln!(f, "{body}checksum {}", checksum_of(&body)),
+            None => f.write_str(&body),
+        }
+    }
+}
+
+/// The text above the checksum line.
+struct Body<'a>(&'a Submission);
+
+impl fmt::Display for Body<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (Self(submission), [project, sheet]) = (self, HEADER);
+        let single_line = |text| sanitize_text(text).replace('\n', " ");
+        match &submission.release {
+            Some(release) => writeln!(f, "{project} {sheet} 2\nrelease {release}")?,
+            None => writeln!(f, "{project} {sheet} 1")?,
+        }
+        let (sheet, id) = (submission.sheet, single_line(&submission.student_id));
+        writeln!(f, "sheet {}", sheet.name())?;
+        writeln!(f, "name {}", single_line(&submission.name))?;
+        if !id.is_empty() {
+            writeln!(f, "student-id {id}")?;
+        }
+        for (measure, value) in sheet.predicted_measures().zip(&submission.predicted) {
             writeln!(f, "predicted {} {value}", measure.name)?;
         }
-        for (measure, values) in self.sheet.measures().iter().zip(&self.outcome.measured) {
+        for (measure, values) in sheet.measures().iter().zip(&submission.outcome.measured) {
             write!(f, "measured {}", measure.name)?;
             for value in values {
                 write!(f, " {value}")?;
             }
             writeln!(f)?;
         }
-        writeln!(f, "hash {:016x}", self.outcome.hash)?;
-        if !self.attempt.is_empty() {
-            let attempt = self.attempt.trim_end().replace('\n', "\n| ");
-            writeln!(f, "attempt {attempt}")?;
+        writeln!(f, "hash {:016x}", submission.outcome.hash)?;
+        if !submission.attempt.is_empty() {
+            let lines: Vec<_> = submission
+                .attempt
+                .trim_end()
+                .lines()
+                .map(str::trim_end)
+                .collect();
+            writeln!(f, "attempt {}", lines.join("\n| "))?;
         }
-        let explanation = sanitize_text(&self.explanation).replace('\n', "\n| ");
+        let explanation = sanitize_text(&submission.explanation).replace('\n', "\n| ");
         writeln!(f, "explanation {explanation}")
     }
 }

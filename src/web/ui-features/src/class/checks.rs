@@ -5,7 +5,10 @@ use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::rows::{Rows, RowsAction, Work};
+use super::{
+    row::{Row, Work},
+    rows::{Rows, RowsAction},
+};
 use crate::sheet::build_measure_request;
 use lesson::{current_edition, is_in_course};
 use ui_base::{
@@ -14,18 +17,18 @@ use ui_base::{
 };
 
 /// Fetches what the worker needs to check a submission. Returns `None` if a download fails.
-async fn build_request(work: &Work) -> Option<WorkerRequest> {
-    match work {
+async fn build_request(row: &Row) -> Option<WorkerRequest> {
+    match &*row.work {
         Work::Sheet(sheet) => {
             Some(build_measure_request(sheet.sheet, &sheet.name, &sheet.attempt).await)
         }
         Work::Homework(homework) => Some(WorkerRequest::GradeHomework {
-            submission: homework.to_string(),
+            submission: row.input.content.clone().ok()?,
             lesson: match homework.lesson.as_deref().filter(|name| is_in_course(name)) {
                 Some(name) => assets::fetch_lesson_text(name, current_edition(name)).await?,
                 None => String::new(),
             },
-            database: match assets::referenced_database(&homework.script) {
+            database: match assets::referenced_database(homework.scripts.first()?) {
                 Some(name) => assets::fetch_lesson_database(&name).await?,
                 None => Vec::new(),
             },
@@ -54,7 +57,7 @@ pub(super) fn use_checks(rows: &UseReducerHandle<Rows>) {
                     worker: None,
                 });
             }
-            let Some(work) = next.map(|index| rows.all[index].work.clone()) else {
+            let Some(row) = next.map(|index| rows.all[index].clone()) else {
                 return;
             };
             let rows = rows.dispatcher();
@@ -62,7 +65,7 @@ pub(super) fn use_checks(rows: &UseReducerHandle<Rows>) {
                 rows.dispatch(RowsAction::Checked(generation, message));
             });
             spawn_local(async move {
-                let request = build_request(&work).await;
+                let request = build_request(&row).await;
                 let mut checker = checker.borrow_mut();
                 if checker.generation != generation {
                     return;

@@ -3,7 +3,7 @@
 
 use super::{
     report::{HomeworkLine, Report, SheetLine},
-    rows::{Row, Work},
+    row::{Row, Work},
 };
 use crate::{i18n::FeatureStrings as _, sheet::sheet_title};
 use gradebook::quote;
@@ -28,17 +28,21 @@ fn sheet_cells(line: &SheetLine<'_>, strings: &Strings) -> Cells {
             Some((format!("{kind} {}", measure.name), value?.to_string()))
         }));
     }
+    cells.extend(student_id_cell(&line.submission.student_id, strings));
     cells
 }
 
+fn student_id_cell(id: &str, strings: &Strings) -> Option<(String, String)> {
+    (!id.is_empty()).then(|| (strings.teaching().student_id_column.to_owned(), quote(id)))
+}
+
 fn homework_cells(line: &HomeworkLine<'_>, all_strings: &Strings) -> Cells {
-    let (strings, lesson) = (all_strings.teaching(), &line.graded.lesson);
-    let (correct, questions) = line.homework.score_for_model(lesson);
+    let (strings, entry) = (all_strings.teaching(), line.entry);
     let counts = [
-        (strings.steps_done, line.graded.steps_done),
-        (strings.steps, lesson.steps.len()),
-        (strings.correct_answers, correct),
-        (strings.questions, questions),
+        (strings.steps_done, entry.steps.done),
+        (strings.steps, entry.steps.total),
+        (strings.correct_answers, entry.answers.done),
+        (strings.questions, entry.answers.total),
     ];
     let mut cells: Cells = counts
         .map(|(header, count)| (header.to_owned(), count.to_string()))
@@ -51,15 +55,13 @@ fn homework_cells(line: &HomeworkLine<'_>, all_strings: &Strings) -> Cells {
             u8::from(is_correct).to_string(),
         ));
     }
-    if line.graded.task_count() > 0 {
+    if entry.tasks.total > 0 {
         cells.push((
             strings.tasks_solved.to_owned(),
-            line.graded.tasks_reached_and_solved().to_string(),
+            entry.tasks.done.to_string(),
         ));
     }
-    if let Some(id) = line.homework.student_id() {
-        cells.push((strings.student_id_column.to_owned(), quote(id)));
-    }
+    cells.extend(student_id_cell(&entry.student_id, all_strings));
     cells
 }
 
@@ -74,11 +76,11 @@ struct Line<'a> {
 
 fn lines<'a>(report: &'a Report<'_>, strings: &Strings) -> Vec<Line<'a>> {
     let checked = |row: &'a Row, assignment, cells, explanation| {
-        let result = match row.is_verified() {
-            Some(true) if matches!(*row.work, Work::Homework(_)) => strings.teaching().verified,
-            Some(true) => strings.sheet().same,
-            Some(false) => strings.sheet().other,
-            None => "",
+        let result = match row.entry() {
+            Some(entry) if entry.recorded_by.is_some() => strings.grade_book().not_rechecked,
+            Some(_) if matches!(*row.work, Work::Homework(_)) => strings.teaching().verified,
+            Some(_) => strings.sheet().same,
+            None => strings.sheet().other,
         };
         let result = report.with_name_warning(row, result.to_owned(), strings);
         Line {
@@ -166,15 +168,10 @@ pub(super) fn to_csv(report: &Report<'_>, strings: &Strings) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{
-        super::{
-            import::Input,
-            rows::{Check, Rows},
-        },
-        *,
-    };
+    use super::{super::rows::Rows, *};
+    use gradebook::Input;
     use session::sheet::{Sheet, Submission};
-    use ui_base::i18n::Language;
+    use ui_base::{i18n::Language, platform::work::WorkerMessage};
 
     #[test]
     fn csv_has_a_line_per_input_and_separate_columns_per_measure() {
@@ -186,6 +183,9 @@ mod tests {
             let submission = Submission {
                 sheet,
                 name: name.to_owned(),
+                student_id: String::new(),
+                release: None,
+                is_edited: false,
                 predicted: vec![predicted],
                 outcome: outcome(measured),
                 attempt: String::new(),
@@ -211,11 +211,11 @@ mod tests {
             ["a", "b", "c", "=d"]
                 .into_iter()
                 .zip(texts)
-                .map(input)
+                .map(|pair| (input(pair).into(), None))
                 .collect(),
         );
-        rows.all[0].check = Check::Measured(outcome(1451));
-        rows.all[1].check = Check::Measured(outcome(5));
+        rows.record_check(0, WorkerMessage::Measured(outcome(1451)));
+        rows.record_check(1, WorkerMessage::Measured(outcome(5)));
         let strings = Language::En.strings();
         let output = to_csv(&Report::new(&rows, strings), strings);
         assert_eq!(

@@ -175,6 +175,10 @@ fn render_score(cell: &Cell, words: &Strings) -> Html {
     let strings = words.grade_book();
     let facts: Vec<String> = [
         (cell.attempts > 1).then(|| (strings.submissions)(cell.attempts)),
+        cell.best
+            .recorded_by
+            .as_ref()
+            .map(|_| strings.not_rechecked.to_owned()),
         cell.hints.filter(|hints| *hints > 0).map(strings.hints),
     ]
     .into_iter()

@@ -4,6 +4,7 @@
 use wasm_bindgen::JsValue;
 
 use crate::{i18n::FeatureStrings as _, share};
+use gradebook::{Input, Message};
 use session::{homework::Homework, sheet::Submission};
 use ui_base::{
     i18n::{Language, Strings},
@@ -20,24 +21,8 @@ const MAX_LABEL_CHARS: usize = 60;
 /// UTF-16 doubles the size of a file.
 const MAX_FILE_BYTES: usize = 4 * Homework::MAX_BYTES;
 
-/// A message in English and Chinese.
-pub(super) type Message = [String; 2];
-
 pub(super) fn message(text: impl Fn(&'static Strings) -> String) -> Message {
     [Language::En, Language::Zh].map(|language| text(language.strings()))
-}
-
-/// One file, link or line that the teacher gave to the table.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Input {
-    /// The name of the file that it came from. Empty if it was pasted.
-    pub(super) file_name: String,
-    /// Text that identifies a link or line, such as the words around it.
-    pub(super) label: String,
-    /// The student's name in a link that could not be decoded.
-    pub(super) student: String,
-    /// The text of the submission, or the reason why there is none.
-    pub(super) content: Result<String, Message>,
 }
 
 pub(super) fn has_submission_link(text: &str) -> bool {
@@ -149,9 +134,9 @@ async fn decode_link<'a>(
     (None, continuation)
 }
 
-/// Splits a chat or an email before each submission's text, and after the last line of homework.
+/// Splits a chat or an email before each submission's text, and after its checksum.
 fn split_before_headers(text: &str) -> Vec<&str> {
-    let (mut parts, mut start, mut offset, mut is_homework) = (Vec::new(), 0, 0, false);
+    let (mut parts, mut start, mut offset, mut is_inside) = (Vec::new(), 0, 0, false);
     for line in text.split_inclusive('\n') {
         // A chat app may put the sender's name before the first line.
         let header = ["etcdscope homework ", "etcdscope sheet "].map(|header| line.find(header));
@@ -160,12 +145,12 @@ fn split_before_headers(text: &str) -> Vec<&str> {
             .filter(|at| line[*at..].split_whitespace().count() == 3);
         if let Some(at) = at.filter(|_| !line.trim_start().starts_with('|')) {
             parts.push(&text[start..offset]);
-            (start, is_homework) = (offset + at, header[0].is_some());
+            (start, is_inside) = (offset + at, true);
         }
         offset += line.len();
-        if is_homework && line.trim_start().starts_with("checksum ") {
+        if is_inside && line.trim_start().starts_with("checksum ") {
             parts.push(&text[start..offset]);
-            (start, is_homework) = (offset, false);
+            (start, is_inside) = (offset, false);
         }
     }
     parts.push(&text[start..]);
@@ -214,7 +199,10 @@ async fn read_part(file_name: &str, text: &str) -> Vec<Input> {
         .trim_start()
         .get(..10)
         .is_some_and(|start| start.eq_ignore_ascii_case("etcdscope "));
-    if has_header || (!file_name.is_empty() && !text.contains("://") && !has_submission_link(text))
+    let is_lesson = file_name.to_ascii_lowercase().ends_with(".story");
+    if has_header
+        || is_lesson
+        || (!file_name.is_empty() && !text.contains("://") && !has_submission_link(text))
     {
         return vec![input("", Ok(strip_ansi_escapes(text).into_owned()))];
     }
@@ -271,7 +259,7 @@ pub(super) async fn read_files(files: Vec<JsValue>, is_directory: bool) -> Vec<I
         let file_name = file_upload::file_name(&file);
         let has_extension = |extension| file_name.to_ascii_lowercase().ends_with(extension);
         let text = if !is_directory
-            || [".homework", ".sheet", ".txt"]
+            || [".homework", ".sheet", ".story", ".txt"]
                 .into_iter()
                 .any(has_extension)
         {

@@ -10,6 +10,7 @@ mod import;
 mod remove_button;
 mod report;
 mod review;
+mod row;
 mod rows;
 mod tables;
 
@@ -23,8 +24,8 @@ use yew::prelude::*;
 use crate::i18n::FeatureStrings as _;
 use grades::Results;
 use report::Report;
-pub(crate) use rows::merge_stored_submissions;
-use rows::{MAX_ROWS, Rows, RowsAction};
+use rows::{MAX_ROWS, Rows, RowsAction, SaveError};
+pub(crate) use rows::{merge_stored_submissions, store_answer_key};
 use ui_base::{
     components::{Button, Field, FileButton, Notice, Page, Size, Target, Tone, Variant},
     i18n::{Language, Strings},
@@ -109,7 +110,8 @@ pub(crate) fn GradeBookPage(props: &Props) -> Html {
             { render_import_controls(&rows.dispatcher(), &links_field, words) }
             if !rows.all.is_empty() { { render_progress(&rows, words) } }
             if let Some(reason) = rows.last_pasted_problem(words) { { alert(reason) } }
-            if rows.is_unsaved { { alert(words.teaching().not_saved.to_owned()) } }
+            if rows.save_error == Some(SaveError::StorageFull) { { alert(words.teaching().not_saved.to_owned()) } }
+            if rows.save_error == Some(SaveError::Unreadable) { { alert(strings.unreadable.to_owned()) } }
             if rows.over_limit > 0 { { alert((words.teaching().over_limit)(rows.over_limit, MAX_ROWS)) } }
         </>
     };
@@ -145,13 +147,18 @@ pub(crate) fn GradeBookPage(props: &Props) -> Html {
 
 fn render_progress(rows: &Rows, words: &Strings) -> Html {
     let all = rows.all.len();
-    let count = |result| {
-        let originals = rows.all.iter().filter(|row| row.duplicate_of.is_none());
-        originals.filter(|row| row.is_verified() == result).count()
-    };
-    let (done, summary) = (all - count(None), words.sheet().count);
-    let warnings = (done == all).then(|| Report::new(rows, words).warnings(words).len());
-    let text = summary(all, done, count(Some(false)) + warnings.unwrap_or(0));
+    let done = all - rows.all.iter().filter(|row| row.is_pending()).count();
+    let checked = rows
+        .all
+        .iter()
+        .filter(|row| row.duplicate_of.is_none() && !row.is_pending());
+    let uncounted = checked.filter(|row| row.entry().is_none()).count();
+    let warnings = (done == all).then(|| {
+        Report::new(rows, words)
+            .warnings(&rows.grade_book(), words)
+            .len()
+    });
+    let text = (words.sheet().count)(all, done, uncounted + warnings.unwrap_or(0));
     html! {
         <div class="stack class-summary">
             if done < all { <progress aria-label={words.teaching().check} max={all.to_string()} value={done.to_string()} /> }

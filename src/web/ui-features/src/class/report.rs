@@ -4,10 +4,14 @@ use std::cmp::Ordering;
 
 use js_sys::{Array, JsString, Object};
 
-use super::rows::{Check, GradedLesson, Row, Rows, Work};
+use super::{
+    row::{Row, Work},
+    rows::Rows,
+};
 use crate::i18n::FeatureStrings as _;
+use gradebook::{Entry, GradeBook, Status};
 use session::{
-    homework::Homework,
+    homework::{AskedQuestion, Grade, Homework},
     sheet::{Outcome, Submission},
 };
 use ui_base::{
@@ -17,46 +21,57 @@ use ui_base::{
     platform::browser,
 };
 use ui_cluster::i18n::ClusterStrings as _;
-use units::Arrange;
+use units::{Arrange, StateHash};
 
 pub(super) struct SheetLine<'a> {
     pub(super) row: &'a Row,
     pub(super) submission: &'a Submission,
+    /// `None` if the experiment was not run again.
     pub(super) rerun: Option<&'a Outcome>,
 }
 
 pub(super) struct HomeworkLine<'a> {
     pub(super) row: &'a Row,
     pub(super) homework: &'a Homework,
-    pub(super) graded: &'a GradedLesson,
+    pub(super) grade: &'a Grade,
+    pub(super) entry: &'a Entry,
 }
 
-/// The homework for one lesson. It has at least one line.
+/// The homework for one version of one assignment. It has at least one line.
 pub(super) struct LessonSection<'a> {
+    id: u64,
     pub(super) title: String,
     pub(super) lines: Vec<HomeworkLine<'a>>,
 }
 
-/// Homework that is still being checked is in no section.
+/// A submission that is still being checked is in no section.
 #[derive(Default)]
 pub(super) struct Report<'a> {
     /// The rows that have no results, each with the reason.
     pub(super) problems: Vec<(&'a Row, String)>,
     pub(super) lessons: Vec<LessonSection<'a>>,
     pub(super) sheets: Vec<SheetLine<'a>>,
-    /// The number of verified submissions for each assignment and student.
+    /// The number of counted submissions for each assignment and student.
     name_counts: NameMap<usize>,
     /// The graded homework, by the ID of its attempt.
     attempts: NameMap<Vec<&'a Homework>>,
 }
 
-fn assignment_and_student(row: &Row) -> String {
-    let assignment = match (&*row.work, &row.check) {
-        (Work::Sheet(submission), _) => submission.sheet.name(),
-        (_, Check::Graded(graded)) => graded.id.to_string(),
-        _ => String::new(),
-    };
-    format!("{assignment} {}", gradebook::student_key(row.student()))
+/// Identifies the assignment of a row that counts, and the version of its lesson.
+fn version_id(row: &Row, entry: &Entry) -> u64 {
+    let mut hash = StateHash::new();
+    hash.u64(entry.assignment.id);
+    hash.u64(entry.content_id.unwrap_or_default());
+    if let Work::Homework(homework) = &*row.work {
+        let name = homework.lesson.as_deref().unwrap_or_default();
+        hash.bytes(name.as_bytes()).u64(homework.edition.into());
+    }
+    hash.finish()
+}
+
+fn assignment_and_student(row: &Row) -> Option<String> {
+    let student = gradebook::student_key(row.student());
+    Some(format!("{} {student}", version_id(row, row.entry()?)))
 }
 
 /// Uses the browser's collation for the UI language.
@@ -76,49 +91,62 @@ fn sorted_by_name<'a>(rows: &'a Rows, strings: &Strings) -> Vec<&'a Row> {
     sorted
 }
 
+/// Returns why a row has no results, if it never will as it is.
+fn problem_of(row: &Row, rows: &Rows, words: &Strings) -> Option<String> {
+    let (strings, language) = (
+        words.teaching(),
+        usize::from(words.language == Language::Zh),
+    );
+    if let Some(first) = row.duplicate_of {
+        return Some((strings.duplicate_of)(&rows.all[first].source(words)));
+    }
+    let reason = match (
+        &*row.work,
+        row.verdict.as_ref().map(|verdict| &verdict.status),
+    ) {
+        (Work::Unreadable(reason), _) | (_, Some(Status::Rejected(reason))) => &reason[language],
+        (_, Some(Status::NeedsAnswerKey)) => words.grade_book().needs_answer_key,
+        (_, None) if row.is_edited() => strings.edited,
+        (_, None) if row.has_check_failed => strings.check_failed,
+        _ => return None,
+    };
+    Some(reason.to_owned())
+}
+
 impl<'a> Report<'a> {
     pub(super) fn new(rows: &'a Rows, strings: &Strings) -> Self {
         let mut report = Self::default();
-        let language = usize::from(strings.language == Language::Zh);
         for row in sorted_by_name(rows, strings) {
-            if let Some(first) = row.duplicate_of {
-                report.problems.push((
-                    row,
-                    (strings.teaching().duplicate_of)(&rows.all[first].source(strings)),
-                ));
+            if let Some(reason) = problem_of(row, rows, strings) {
+                report.problems.push((row, reason));
                 continue;
             }
-            if row.is_verified() == Some(true) {
-                *report.name_counts.entry(&assignment_and_student(row)) += 1;
+            let Some(verdict) = &row.verdict else {
+                continue;
+            };
+            if let Some(key) = assignment_and_student(row) {
+                *report.name_counts.entry(&key) += 1;
             }
-            match (&*row.work, &row.check) {
-                (Work::Unreadable(reason), _) | (_, Check::Failed(reason)) => {
-                    report.problems.push((row, reason[language].clone()));
-                }
-                (Work::Sheet(submission), Check::Measured(outcome)) => {
-                    report.sheets.push(SheetLine {
-                        row,
-                        submission,
-                        rerun: Some(outcome),
-                    });
-                }
-                (Work::Sheet(submission), _) => report.sheets.push(SheetLine {
+            match (&*row.work, &verdict.status, &verdict.grade) {
+                (Work::Sheet(submission), status, _) => report.sheets.push(SheetLine {
                     row,
                     submission,
-                    rerun: None,
+                    rerun: match status {
+                        Status::NotReproduced(outcome) => Some(outcome),
+                        Status::Counted(entry) if entry.recorded_by.is_some() => None,
+                        _ => Some(&submission.outcome),
+                    },
                 }),
-                (Work::Homework(homework), _) if homework.is_edited => report
-                    .problems
-                    .push((row, strings.teaching().edited.to_owned())),
-                (Work::Homework(homework), Check::Graded(graded)) => report.add_homework(
-                    HomeworkLine {
+                (Work::Homework(homework), Status::Counted(entry), Some(grade)) => {
+                    let line = HomeworkLine {
                         row,
                         homework,
-                        graded,
-                    },
-                    strings,
-                ),
-                (Work::Homework(_), _) => {}
+                        grade,
+                        entry,
+                    };
+                    report.add_homework(line, strings);
+                }
+                _ => {}
             }
         }
         report.distinguish_equal_titles(strings);
@@ -126,22 +154,20 @@ impl<'a> Report<'a> {
     }
 
     fn add_homework(&mut self, line: HomeworkLine<'a>, strings: &Strings) {
-        if let Some(id) = line.homework.attempt_id() {
+        if let Some(id) = line.homework.attempt_id {
             self.attempts.entry(&id.to_string()).push(line.homework);
         }
-        match self
-            .lessons
-            .iter_mut()
-            .find(|section| section.lines[0].graded.id == line.graded.id)
-        {
+        let id = version_id(line.row, line.entry);
+        let is_same = |section: &&mut LessonSection<'_>| {
+            section.id == id && section.lines[0].grade.questions == line.grade.questions
+        };
+        match self.lessons.iter_mut().find(is_same) {
             Some(section) => section.lines.push(line),
-            None => {
-                let title = strip_markup((strings.labels.text)(&line.graded.lesson.title));
-                self.lessons.push(LessonSection {
-                    title,
-                    lines: vec![line],
-                });
-            }
+            None => self.lessons.push(LessonSection {
+                id,
+                title: strip_markup((strings.labels.text)(&line.grade.title)),
+                lines: vec![line],
+            }),
         }
     }
 
@@ -158,10 +184,9 @@ impl<'a> Report<'a> {
                 .count()
                 > 1
             {
-                section.title += &(strings.teaching().version)(&format!(
-                    "{:04x}",
-                    section.lines[0].graded.id >> 48
-                ));
+                let assignment = section.lines[0].homework.assignment;
+                let digits = assignment.map_or(section.id >> 48, |id| id.prefix());
+                section.title += &(strings.teaching().version)(&format!("{digits:04x}"));
             }
         }
     }
@@ -171,34 +196,33 @@ impl<'a> Report<'a> {
         let Work::Homework(homework) = &*row.work else {
             return None;
         };
-        let names = homework.other_names(
-            self.attempts
-                .get(&homework.attempt_id()?.to_string())?
-                .iter()
-                .copied(),
-        );
+        let attempt = self.attempts.get(&homework.attempt_id?.to_string())?;
+        let names = homework.other_names(attempt.iter().copied());
         (!names.is_empty()).then(|| (strings.teaching().same_attempt)(&names.join(", ")))
     }
 
-    /// Returns the number of a question for which another version of this exercise has another right answer.
+    /// Returns the number of a question for which another version in this column has another right answer.
     fn disputed_question(&self, section: &LessonSection<'_>) -> Option<usize> {
-        let own = section.lines[0].graded;
-        let others = self.lessons.iter().map(|other| other.lines[0].graded);
+        let own = &section.lines[0];
+        let others = self.lessons.iter().map(|other| &other.lines[0]);
         others
             .filter(|other| other.entry.assignment.id == own.entry.assignment.id)
             .find_map(|other| {
-                let mut pairs = own.lesson.questions().zip(other.lesson.questions());
-                pairs.position(|((_, own), (_, other))| {
-                    let right = own.choices.first().map(|choice| &choice.text);
-                    let mut wrong = other.choices.iter().skip(1);
-                    own.text == other.text && wrong.any(|choice| Some(&choice.text) == right)
+                let mut pairs = own.questions().zip(other.questions());
+                pairs.position(|((own, own_right), (other, other_right))| {
+                    let right = own.choices.get(own_right);
+                    own.text == other.text
+                        && other.choices.get(other_right) != right
+                        && other.choices.iter().any(|choice| Some(choice) == right)
                 })
             })
             .map(|index| index + 1)
     }
 
-    /// Returns the homework that earns points but needs the teacher's attention, each with the reason.
-    pub(super) fn warnings(&self, strings: &Strings) -> Vec<(&'a Row, String)> {
+    /// Returns the submissions that earn points but need the teacher's attention, each with the reason.
+    pub(super) fn warnings(&self, book: &GradeBook, strings: &Strings) -> Vec<(&'a Row, String)> {
+        let name_warning =
+            |row: &Row| Some(strings.language.localize(&book.name_warning(row.entry()?)?));
         let mut warnings = Vec::new();
         for section in &self.lessons {
             let disputed = self
@@ -207,17 +231,20 @@ impl<'a> Report<'a> {
             warnings.extend(section.lines.iter().filter_map(|line| {
                 let note = self
                     .same_attempt_note(line.row, strings)
+                    .or_else(|| name_warning(line.row))
                     .or_else(|| disputed.clone());
                 Some((line.row, note?))
             }));
         }
+        let sheets = self.sheets.iter();
+        warnings.extend(sheets.filter_map(|line| Some((line.row, name_warning(line.row)?))));
         warnings
     }
 
     /// Changes a row's result if its attempt has several names, or its name has several submissions.
     pub(super) fn with_name_warning(&self, row: &Row, result: String, strings: &Strings) -> String {
         let result = self.same_attempt_note(row, strings).unwrap_or(result);
-        match self.name_counts.get(&assignment_and_student(row)) {
+        match assignment_and_student(row).and_then(|key| self.name_counts.get(&key)) {
             Some(count) if *count > 1 => format!(
                 "{result}{}{}",
                 strings.log().separator,
@@ -228,18 +255,22 @@ impl<'a> Report<'a> {
     }
 }
 
-impl HomeworkLine<'_> {
+impl<'a> HomeworkLine<'a> {
+    /// Returns each question, with the index of its right choice.
+    pub(super) fn questions(&self) -> impl Iterator<Item = (&'a AskedQuestion, usize)> + use<'a> {
+        let right = self.entry.right_choices.iter().copied();
+        self.grade.questions.iter().zip(right)
+    }
+
     /// Returns the text of the student's answer to each question, and whether it is correct.
-    pub(super) fn answers<'a>(
-        &'a self,
-        strings: &'a Strings,
-    ) -> impl Iterator<Item = Option<(String, bool)>> + 'a {
-        self.graded.lesson.questions().map(|(step, question)| {
-            let choice = self.homework.answer(step)?;
-            Some((
-                strip_markup((strings.labels.text)(&question.choices.get(choice)?.text)),
-                choice == 0,
-            ))
+    pub(super) fn answers(
+        &self,
+        strings: &Strings,
+    ) -> impl Iterator<Item = Option<(String, bool)>> {
+        self.questions().map(|(question, right)| {
+            let choice = self.homework.answer(question.step)?;
+            let text = (strings.labels.text)(question.choices.get(choice)?);
+            Some((strip_markup(text), choice == right))
         })
     }
 }

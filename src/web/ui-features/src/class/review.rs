@@ -1,15 +1,13 @@
 //! One student's commands, below their row in the table. Selecting a command shows its output and the
 //! cluster after it, on a host of its own, so that the teacher's session is untouched.
 
-use std::rc::Rc;
-
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::{i18n::FeatureStrings as _, share};
 use lesson::Lesson;
 use session::homework::{Homework, Review};
-use ui_base::{drawing::prose::render_prose, go, i18n::Strings, platform::route::Route};
+use ui_base::{assets, drawing::prose::render_prose, go, i18n::Strings, platform::route::Route};
 use ui_cluster::cluster::{ClusterPicture, LessonOptions};
 use ui_host::{
     PanelProps,
@@ -23,18 +21,25 @@ pub(super) struct Props {
     pub host: StableHost,
     pub words: &'static Strings,
     pub homework: Homework,
-    pub lesson: Rc<Lesson>,
 }
 
-/// Returns the review, and the link to the session if there is one.
-async fn replay(
-    Props {
-        host,
-        homework,
-        lesson,
-        ..
-    }: Props,
-) -> Option<(Review, Option<String>)> {
+struct Replayed {
+    review: Review,
+    lesson: Lesson,
+    /// The link to each session, if it has one.
+    links: Vec<Option<String>>,
+}
+
+async fn replay(Props { host, homework, .. }: Props) -> Option<Replayed> {
+    let mut sessions = Vec::new();
+    for script in &homework.scripts {
+        sessions.push(links::replay_in_background(&host.0, script).await?);
+    }
+    let text = match &homework.lesson {
+        Some(name) => assets::fetch_lesson_text(name, homework.edition).await?,
+        None => String::new(),
+    };
+    let lesson = homework.lesson_of(&sessions, &text)?;
     if lesson
         .puzzle()
         .is_some_and(|puzzle| !puzzle.clients.is_empty())
@@ -42,17 +47,21 @@ async fn replay(
         go::load_runner().await;
         go::is_loaded().then_some(())?;
     }
-    let session = links::replay_in_background(&host.0, &homework.script).await?;
-    let fragment = share::encode_fragment(homework.script.as_bytes())
-        .await
-        .filter(|_| lesson.puzzle().is_none());
-    let link = fragment.map(|fragment| {
-        format!(
-            "{}#{fragment}",
-            Route::current().settings().without_presentation().url()
-        )
-    });
-    Some((Review::new(session, &lesson), link))
+    let url = Route::current().settings().without_presentation().url();
+    let mut links = Vec::new();
+    for script in homework
+        .scripts
+        .iter()
+        .filter(|_| lesson.puzzle().is_none())
+    {
+        let fragment = share::encode_fragment(script.as_bytes()).await;
+        links.push(fragment.map(|fragment| format!("{url}#{fragment}")));
+    }
+    Some(Replayed {
+        review: Review::new(sessions, &lesson),
+        lesson,
+        links,
+    })
 }
 
 #[component]
@@ -67,22 +76,28 @@ pub(super) fn StudentReview(props: &Props) -> Html {
     }
     let review = replayed.as_ref().and_then(Option::as_ref);
     let current = review
-        .and_then(|(review, _)| review.commands.len().checked_sub(1))
+        .and_then(|replayed| replayed.review.commands.len().checked_sub(1))
         .map(|last| last.min(*chosen));
     let result = use_memo(current, |current| {
-        let (session, output) = review?.0.result((*current)?)?;
+        let (session, output) = review?.review.result((*current)?)?;
         Some((
             props.host.0.for_display(session),
             SharedSelection::default(),
             output.join("\n"),
         ))
     });
-    let Some((review, link)) = review else {
+    let Some(Replayed {
+        review,
+        lesson,
+        links,
+    }) = review
+    else {
         return html! { <p>{ if replayed.is_some() { strings.check_failed } else { words.sheet().pending } }</p> };
     };
     let Some((host, follow, output)) = (*result).clone() else {
         return html! { <p>{ strings.no_commands }</p> };
     };
+    let link = current.and_then(|index| links.get(review.commands[index].session)?.as_ref());
     let row = |index: usize| {
         let (command, chosen) = (&review.commands[index], chosen.setter());
         let new_task = command
@@ -90,7 +105,7 @@ pub(super) fn StudentReview(props: &Props) -> Html {
             .filter(|_| index == 0 || review.commands[index - 1].task != command.task);
         html! {
             <li>
-                if let Some(step) = new_task.and_then(|step| props.lesson.steps.get(step)) { <b>{ words.course().your_turn }{ " · " }{ render_prose((words.labels.text)(&step.title)) }</b> }
+                if let Some(step) = new_task.and_then(|step| lesson.steps.get(step)) { <b>{ words.course().your_turn }{ " · " }{ render_prose((words.labels.text)(&step.title)) }</b> }
                 if command.follows_undo { <small>{ strings.went_back }</small> }
                 <button type="button" lang="en" aria-pressed={(current == Some(index)).to_string()} onclick={move |_| chosen.set(index)}>{ &command.text }</button>
                 if current == Some(index) && !output.is_empty() { <pre lang="en">{ &output }</pre> }
@@ -104,7 +119,7 @@ pub(super) fn StudentReview(props: &Props) -> Html {
     };
     let staging = LessonOptions {
         moves: Some(Vec::new()),
-        ..LessonOptions::with_clients(&props.lesson.clients, words)
+        ..LessonOptions::with_clients(&lesson.clients, words)
     };
     html! {
         <div class="class-review" data-testid="class-review" role="group" aria-label={props.homework.student.clone()}>

@@ -6,18 +6,21 @@ use super::{
     remove_button::RemoveButton,
     report::{HomeworkLine, Report, SheetLine},
     review::StudentReview,
-    rows::{Check, Row, Rows, RowsAction, Work},
+    row::{Row, Work},
+    rows::{Rows, RowsAction},
 };
 use crate::{
     i18n::FeatureStrings as _,
     sheet::{format_measurement, sheet_title, summarize_outcome},
 };
-use gradebook::{Assignment, Count, Entry, GradeBook, format_time};
-use lesson::{Question, Text};
-use session::sheet::{Outcome, Sheet, Submission, median};
+use gradebook::{Count, Entry, GradeBook, format_time};
+use session::{
+    homework::AskedQuestion,
+    sheet::{Outcome, Sheet, Submission, median},
+};
 use ui_base::{
     components::{Button, Size, Variant},
-    drawing::prose::render_prose,
+    drawing::prose::{render_prose, strip_markup},
     i18n::Strings,
     platform::browser,
 };
@@ -53,18 +56,6 @@ fn render_table(kind: &'static str, columns: &[String], lines: Vec<(&Row, Vec<Ht
             </table>
         </div>
     }
-}
-
-/// Returns the text of each question and of its choices, with the question's step.
-fn question_texts<'a>(
-    line: &HomeworkLine<'a>,
-) -> impl Iterator<Item = (usize, &'a Text)> + use<'a> {
-    line.graded.lesson.questions().flat_map(|(step, question)| {
-        let choices = question.choices.iter().map(|choice| &choice.text);
-        std::iter::once(&question.text)
-            .chain(choices)
-            .map(move |text| (step, text))
-    })
 }
 
 fn fraction(Count { done, total }: Count) -> String {
@@ -103,12 +94,12 @@ impl<'a> Tables<'a> {
             .report
             .sheets
             .iter()
-            .filter(|line| line.row.is_verified() == Some(false));
+            .filter(|line| line.row.entry().is_none());
         problems
             .filter(|(row, _)| row.duplicate_of.is_none())
             .chain(sheets.map(|line| (line.row, self.strings.grade_book().not_reproduced)))
             .map(|(row, reason)| (row, reason.to_owned()))
-            .chain(self.report.warnings(self.strings))
+            .chain(self.report.warnings(self.book, self.strings))
             .collect()
     }
 
@@ -126,11 +117,13 @@ impl<'a> Tables<'a> {
     }
 
     fn assignment_of(&self, row: &Row) -> String {
-        match (&*row.work, &row.check) {
+        let grade = row
+            .verdict
+            .as_ref()
+            .and_then(|verdict| verdict.grade.as_ref());
+        match (&*row.work, grade) {
             (Work::Sheet(submission), _) => sheet_title(self.strings, submission.sheet),
-            (_, Check::Graded(graded)) => {
-                (self.strings.labels.text)(&graded.entry.assignment.title).to_owned()
-            }
+            (_, Some(grade)) => strip_markup((self.strings.labels.text)(&grade.title)),
             (Work::Homework(homework), _) => homework.lesson.clone().unwrap_or_default(),
             (Work::Unreadable(_), _) => String::new(),
         }
@@ -202,21 +195,19 @@ impl<'a> Tables<'a> {
             .iter()
             .flat_map(|section| &section.lines);
         let book = self.book;
-        lines.filter(move |line| book.column_of(&line.graded.entry) == assignment)
+        lines.filter(move |line| book.column_of(line.entry) == assignment)
     }
 
     fn sheets(&self, assignment: u64) -> impl Iterator<Item = &'a SheetLine<'a>> {
-        self.report.sheets.iter().filter(move |line| {
-            line.row.is_verified() == Some(true)
-                && Assignment::of_sheet(line.submission.sheet).id == assignment
-        })
+        let is_assigned = move |entry: &Entry| entry.assignment.id == assignment;
+        let sheets = self.report.sheets.iter();
+        sheets.filter(move |line| line.row.entry().is_some_and(is_assigned))
     }
 
     pub(super) fn counted_sheets(&self, assignment: u64) -> Vec<Submission> {
-        let submissions = self.sheets(assignment).map(|line| line.submission);
-        submissions
-            .filter(|sheet| self.counts(&Entry::of_sheet(sheet)))
-            .cloned()
+        self.sheets(assignment)
+            .filter(|line| line.row.entry().is_some_and(|entry| self.counts(entry)))
+            .map(|line| line.submission.clone())
             .collect()
     }
 
@@ -225,7 +216,7 @@ impl<'a> Tables<'a> {
         let is_shown = |row: &Row| {
             student.is_none_or(|key| {
                 row.entry()
-                    .is_some_and(|entry| self.book.key_of(&entry) == key)
+                    .is_some_and(|entry| self.book.key_of(entry) == key)
             })
         };
         let lines: Vec<_> = self
@@ -238,7 +229,7 @@ impl<'a> Tables<'a> {
         let (strings, book, entry) = (
             self.strings.teaching(),
             self.strings.grade_book(),
-            &first.graded.entry,
+            first.entry,
         );
         let columns = [self.strings.sheet().columns[0], book.score]
             .map(str::to_owned)
@@ -252,26 +243,25 @@ impl<'a> Tables<'a> {
         render_table("class-homework", &self.columns(columns), lines.collect())
     }
 
-    fn render_score(&self, entry: &Entry) -> Html {
+    fn render_score(&self, row: &Row) -> Option<Html> {
+        let (strings, entry) = (self.strings.grade_book(), row.entry()?);
         let score = format!("{}/{}", entry.points, entry.assignment.points);
-        match self.counts(entry) {
-            true => html! { <b>{ score }</b> },
-            false => {
-                html! { <>{ score }{ " " }<small class="text-caption">{ self.strings.grade_book().replaced }</small></> }
-            }
-        }
+        let title = (strings.checked_by)(&row.verdict.as_ref()?.release);
+        let note = |text: &str| html! { <>{ " " }<small class="text-caption">{ text }</small></> };
+        Some(html! {
+            <>
+                if self.counts(entry) { <b {title}>{ score }</b> } else { { score }{ note(strings.replaced) } }
+                if let Some(release) = &entry.recorded_by { { note(&(strings.recorded_by)(release)) } }
+            </>
+        })
     }
 
     fn homework_cells(&self, line: &HomeworkLine<'_>) -> Vec<Html> {
-        let (strings, lesson, entry) = (
-            self.strings.teaching(),
-            &line.graded.lesson,
-            &line.graded.entry,
-        );
+        let (strings, entry) = (self.strings.teaching(), line.entry);
         let note = self.report.same_attempt_note(line.row, self.strings);
         let mut cells = vec![
             html! { <>{ line.row.student() }if let Some(note) = note { { " " }<small class="grade__warning text-label">{ note }</small> }</> },
-            self.render_score(entry),
+            self.render_score(line.row).unwrap_or_default(),
         ];
         cells.extend(line.answers(self.strings).map(|answer| match answer {
             None => html! { <span class="muted">{ strings.no_answer }</span> },
@@ -279,7 +269,7 @@ impl<'a> Tables<'a> {
             Some((text, false)) => html! { <span data-right="false"><span role="img" aria-label={strings.wrong}>{ "✗ " }</span>{ text }</span> },
         }));
         if entry.tasks.total > 0 {
-            let goals = line.graded.open_goals().map(|(text, is_met)| html! {
+            let goals = line.grade.open_goals.iter().map(|(text, is_met)| html! {
                 <div data-right={is_met.to_string()}>{ if *is_met { "✓ " } else { "✗ " } }{ render_prose((self.strings.labels.text)(text)) }</div>
             });
             cells.push(html! { <div>{ fraction(entry.tasks) }{ for goals }</div> });
@@ -314,7 +304,7 @@ impl<'a> Tables<'a> {
             </div>
         });
         if is_open {
-            cells.push(html! { <StudentReview host={StableHost(self.host.clone())} words={self.strings} homework={line.homework.clone()} lesson={lesson.clone()} /> });
+            cells.push(html! { <StudentReview host={StableHost(self.host.clone())} words={self.strings} homework={line.homework.clone()} /> });
         }
         cells
     }
@@ -323,21 +313,20 @@ impl<'a> Tables<'a> {
     pub(super) fn render_questions(&self, assignment: u64) -> Option<Html> {
         let counted = self
             .homework(assignment)
-            .filter(|line| line.graded.entry.answers.total > 0 && self.counts(&line.graded.entry));
+            .filter(|line| line.entry.answers.total > 0 && self.counts(line.entry));
         let mut versions: Vec<Vec<&HomeworkLine<'_>>> = Vec::new();
         for line in counted {
-            let asks_the_same = |lines: &&mut Vec<&HomeworkLine<'_>>| {
-                question_texts(lines[0]).eq(question_texts(line))
-            };
+            let asks_the_same =
+                |lines: &&mut Vec<&HomeworkLine<'_>>| lines[0].questions().eq(line.questions());
             match versions.iter_mut().find(asks_the_same) {
                 Some(lines) => lines.push(line),
                 None => versions.push(vec![line]),
             }
         }
         let version = |lines: &Vec<&HomeworkLine<'_>>| {
-            let questions = (1..).zip(lines[0].graded.lesson.questions());
-            let charts = questions.map(|(number, (step, question))| {
-                self.render_question(lines, number, step, question)
+            let questions = (1..).zip(lines[0].questions());
+            let charts = questions.map(|(number, (question, right))| {
+                self.render_question(lines, number, question, right)
             });
             html! { <div class="cards cards--wide" role="group" aria-label={self.strings.teaching().by_question}>{ for charts }</div> }
         };
@@ -356,21 +345,21 @@ impl<'a> Tables<'a> {
         &self,
         lines: &[&HomeworkLine<'_>],
         number: usize,
-        step: usize,
-        question: &Question,
+        question: &AskedQuestion,
+        right: usize,
     ) -> Html {
         let (strings, translate) = (self.strings.teaching(), self.strings.labels.text);
         let count = |choice| {
             lines
                 .iter()
-                .filter(|line| line.homework.answer(step) == choice)
+                .filter(|line| line.homework.answer(question.step) == choice)
                 .count()
         };
         let bar = |label: Html, choice: Option<usize>| {
             html! {
-                <li data-right={(choice == Some(0)).to_string()}>
+                <li data-right={(choice == Some(right)).to_string()}>
                     <span>
-                        if choice == Some(0) { <span role="img" aria-label={strings.correct}>{ "✓ " }</span> }
+                        if choice == Some(right) { <span role="img" aria-label={strings.correct}>{ "✓ " }</span> }
                         { label }
                     </span>
                     <progress aria-hidden="true" max={lines.len().to_string()} value={count(choice).to_string()} />
@@ -382,7 +371,7 @@ impl<'a> Tables<'a> {
             <figure class="card class-question" data-testid="class-question">
                 <figcaption>{ (strings.question)(number) }{ " · " }{ render_prose(translate(&question.text)) }</figcaption>
                 <ul>
-                    { for question.choices.iter().enumerate().map(|(index, choice)| bar(render_prose(translate(&choice.text)), Some(index))) }
+                    { for question.choices.iter().enumerate().map(|(index, choice)| bar(render_prose(translate(choice)), Some(index))) }
                     if count(None) > 0 { { bar(strings.no_answer.into(), None) } }
                 </ul>
             </figure>
@@ -396,7 +385,7 @@ impl<'a> Tables<'a> {
             let [predicted, measured] = self.measurements(submission);
             let cells = vec![
                 submission.name.as_str().into(),
-                self.render_score(&Entry::of_sheet(submission)),
+                self.render_score(row).unwrap_or_default(),
                 predicted.into(),
                 measured.into(),
                 html! { <div class="grade-book__explanation">{ &submission.explanation }</div> },

@@ -1,25 +1,33 @@
-//! A student's answers to one lesson, in browser storage. A lesson is homework in a browser for as
-//! long as it has such a record. Each edition of a lesson has its own.
+//! A student's attempt at one assignment, in browser storage. It holds all that is handed in, so the work
+//! counts whether or not its sessions are open.
 //!
-//! The record is the version, `1`, followed by one `STEP:CHOICE:LOCKED` word for each step that has
-//! an answer or is locked. Both numbers start at 0. Discarded answers leave the record `discarded`.
+//! The record's name identifies the lesson, its edition and the assignment. The record is the version, `1`,
+//! followed by one `STEP:CHOICE:LOCKED` word for each step that has an answer or is locked. Both numbers
+//! start at 0. Discarded answers leave the record `discarded`. Further keys, with a suffix, hold the rest.
 //!
-//! Further keys, with a suffix, hold the attempt's ID, the hints shown, and the session that got furthest.
+//! A session is homework only if it is bound to the current attempt. Any other session of the same lesson is
+//! practice.
 
-use crate::homework::version::LessonVersion;
+use super::{parts::NO_PARTS, version::LessonVersion};
 use lesson::FIRST_EDITION;
-use session::{Session, homework::Homework, play::LessonSource};
+use session::{homework::AssignmentId, play::LessonSource};
 use ui_base::platform::storage::Key;
+use ui_host::host::{Host, SessionOrigin};
 use units::StateHash;
 
 const VERSION: &str = "1";
+const DISCARDED: &str = "discarded";
+
+/// Precedes the assignment's ID in a record's name and in a homework link. No lesson's name contains it.
+pub(super) const ID_SEPARATOR: char = '_';
+
+/// The panel state that binds a session. It holds the record's name and the attempt's ID.
+const BINDING: &str = "homework";
 
 const ATTEMPT_ID: &str = ".attempt";
 /// Holds a `STEP.HINT` word for each hint that was shown.
 const HINTS: &str = ".hints";
-const FURTHEST_STEPS: &str = ".steps";
-const FURTHEST_SCRIPT: &str = ".session";
-/// Set if the teacher's link asks not to mark right answers. It outlasts discarded answers.
+/// Set if a link without an ID asked not to mark right answers. It outlasts discarded answers.
 const HIDES_ANSWERS: &str = ".unmarked";
 
 /// More steps than a lesson file can have. It bounds the memory for a damaged record.
@@ -38,8 +46,8 @@ pub struct Answers {
     by_step: Vec<Answer>,
 }
 
-fn record_name(lesson: &LessonVersion) -> String {
-    match &lesson.source {
+fn record_name(lesson: &LessonVersion, assignment: Option<AssignmentId>) -> String {
+    let name = match &lesson.source {
         LessonSource::Course(name) if lesson.edition != FIRST_EDITION => {
             format!("{name}.{}", lesson.edition)
         }
@@ -47,13 +55,29 @@ fn record_name(lesson: &LessonVersion) -> String {
         LessonSource::Own(text) => {
             format!("{:016x}", StateHash::new().bytes(text.as_bytes()).finish())
         }
-    }
+    };
+    super::with_assignment_id(&name, assignment)
+}
+
+/// Returns whether the item `Key::Homework(name)` with this text holds nothing that a student did.
+pub fn is_blank_record(name: &str, text: &str) -> bool {
+    matches!(text, "" | VERSION | DISCARDED | NO_PARTS) || name.ends_with(ATTEMPT_ID)
 }
 
 impl Answers {
-    /// Returns the answers to a lesson, or `None` if the lesson is not homework.
-    pub fn load(lesson: &LessonVersion) -> Option<Self> {
-        let name = record_name(lesson);
+    /// Returns `None` if the student has not begun the assignment.
+    pub(crate) fn load(lesson: &LessonVersion, assignment: Option<AssignmentId>) -> Option<Self> {
+        Self::load_record(record_name(lesson, assignment))
+    }
+
+    /// Returns the attempt that the active session belongs to, or `None` if it is not homework.
+    pub fn of_session(host: &Host) -> Option<Self> {
+        let binding = host.panel_state(BINDING);
+        let (name, attempt) = binding.split_once(' ')?;
+        Self::load_record(name.to_owned()).filter(|answers| answers.text(ATTEMPT_ID) == attempt)
+    }
+
+    fn load_record(name: String) -> Option<Self> {
         let text = Key::Homework(&name).text();
         let mut words = text.split(' ');
         words.next().filter(|version| *version == VERSION)?;
@@ -74,90 +98,88 @@ impl Answers {
         Some(answers)
     }
 
-    /// Makes a lesson homework. Earlier answers are kept.
-    pub(crate) fn begin(lesson: &LessonVersion) {
-        if Self::load(lesson).is_none() {
-            Key::Homework(&record_name(lesson)).set(VERSION);
-        }
-        Self::load(lesson).as_ref().map(Self::attempt_id);
+    /// Returns the student's attempt at an assignment, after starting one if there is none.
+    pub(crate) fn begin(lesson: &LessonVersion, assignment: Option<AssignmentId>) -> Self {
+        Self::load(lesson, assignment).unwrap_or_else(|| {
+            let answers = Self {
+                name: record_name(lesson, assignment),
+                by_step: Vec::new(),
+            };
+            answers.delete_details();
+            Key::Homework(&answers.name).set(VERSION);
+            answers.attempt_id();
+            answers.begin_parts();
+            answers
+        })
     }
 
-    pub(crate) fn hide_right_answers(lesson: &LessonVersion, is_hidden: bool) {
-        let key = record_name(lesson) + HIDES_ANSWERS;
-        if is_hidden {
-            Key::Homework(&key).set("1");
-        } else {
-            Key::Homework(&key).remove();
-        }
+    /// Makes the active session part of this attempt.
+    pub(crate) fn bind_session(&self, host: &Host) {
+        host.set_panel_state(BINDING, format!("{} {}", self.name, self.attempt_id()));
+        host.set_origin(SessionOrigin::Homework);
+    }
+
+    pub(super) fn text(&self, suffix: &str) -> String {
+        Key::Homework(&(self.name.clone() + suffix)).text()
+    }
+
+    pub(super) fn set(&self, suffix: &str, text: &str) -> bool {
+        Key::Homework(&(self.name.clone() + suffix)).set(text)
+    }
+
+    pub(crate) fn assignment(&self) -> Option<AssignmentId> {
+        AssignmentId::parse(self.name.rsplit_once(ID_SEPARATOR)?.1)
+    }
+
+    /// Lasts even if the link is opened again without asking for it.
+    pub(crate) fn hide_right_answers(&self) {
+        self.set(HIDES_ANSWERS, "1");
     }
 
     pub(crate) fn hides_right_answers(&self) -> bool {
-        Key::Homework(&(self.name.clone() + HIDES_ANSWERS))
-            .get()
-            .is_some()
+        self.assignment().is_some_and(AssignmentId::hides_answers)
+            || !self.text(HIDES_ANSWERS).is_empty()
     }
 
     /// Returns the attempt's random ID. An attempt from a version without IDs gets one now.
-    pub(super) fn attempt_id(&self) -> u64 {
-        let key = self.name.clone() + ATTEMPT_ID;
-        Key::Homework(&key).text().parse().unwrap_or_else(|_| {
-            let id = StateHash::new()
-                .u64(js_sys::Math::random().to_bits())
-                .finish();
-            Key::Homework(&key).set(&id.to_string());
+    pub(crate) fn attempt_id(&self) -> u64 {
+        self.text(ATTEMPT_ID).parse().unwrap_or_else(|_| {
+            let id = super::random_seed();
+            self.set(ATTEMPT_ID, &id.to_string());
             id
         })
     }
 
     /// Reading the same hint again does not count.
     pub(crate) fn record_hint(&self, step: usize, hint: usize) {
-        let (key, word) = (self.name.clone() + HINTS, format!("{step}.{hint}"));
-        let shown = Key::Homework(&key).text();
+        let (shown, word) = (self.text(HINTS), format!("{step}.{hint}"));
         if !shown.split(' ').any(|other| other == word) {
-            Key::Homework(&key).set(&format!("{shown} {word}"));
+            self.set(HINTS, &format!("{shown} {word}"));
         }
     }
 
     pub(super) fn hint_count(&self) -> usize {
-        let shown = Key::Homework(&(self.name.clone() + HINTS)).text();
-        shown.split_whitespace().count()
+        self.text(HINTS).split_whitespace().count()
     }
 
-    pub(crate) fn most_steps_done(&self) -> usize {
-        Key::Homework(&(self.name.clone() + FURTHEST_STEPS))
-            .text()
-            .parse()
-            .unwrap_or(0)
+    /// Deletes the attempt, so that its sessions are no longer homework.
+    pub(super) fn discard(&self) {
+        Key::Homework(&self.name).set(DISCARDED);
+        self.delete_details();
     }
 
-    /// Going back to reread a step rewinds the session, which must not cost the student any credit.
-    pub(crate) fn keep_if_furthest(&self, session: &Session, steps_done: usize) {
-        if steps_done > self.most_steps_done()
-            && let Some(homework) = Homework::new(session, "", Vec::new())
-        {
-            let is_saved =
-                Key::Homework(&(self.name.clone() + FURTHEST_SCRIPT)).set(&homework.script);
-            if is_saved {
-                Key::Homework(&(self.name.clone() + FURTHEST_STEPS)).set(&steps_done.to_string());
-            }
+    fn delete_details(&self) {
+        let own = [ATTEMPT_ID, HINTS].map(str::to_owned);
+        for suffix in self.part_suffixes().into_iter().chain(own) {
+            Key::Homework(&(self.name.clone() + &suffix)).remove();
         }
     }
 
-    pub(super) fn furthest_script(&self) -> String {
-        Key::Homework(&(self.name.clone() + FURTHEST_SCRIPT)).text()
-    }
-
-    /// Deletes the answers, so that the lesson is no longer homework.
-    pub(crate) fn discard(lesson: &LessonVersion) {
-        Key::Homework(&record_name(lesson)).set("discarded");
-        for suffix in [ATTEMPT_ID, HINTS, FURTHEST_STEPS, FURTHEST_SCRIPT] {
-            Key::Homework(&(record_name(lesson) + suffix)).set("");
-        }
-    }
-
-    /// Returns whether a lesson was ever homework in this browser.
+    /// Returns whether a custom lesson was ever homework in this browser.
     pub(crate) fn was_assigned(lesson: &LessonVersion) -> bool {
-        !Key::Homework(&record_name(lesson)).text().is_empty()
+        !Key::Homework(&record_name(lesson, None))
+            .suffixes()
+            .is_empty()
     }
 
     fn entry(&mut self, step: usize) -> &mut Answer {

@@ -1,136 +1,19 @@
-//! The link that opens a lesson as homework, and the dialog that shows it to the teacher.
-//!
-//! The link is `?homework=NAME` for a built-in lesson. For a custom lesson it is `?homework=custom`,
-//! with the compressed lesson text in the fragment. `?homework=NAME.EDITION.STEP` assigns one task of a
-//! built-in lesson, as a custom lesson with only that step. With `answers=hidden`, right answers are not marked.
-
-use std::rc::Rc;
+//! The dialog in which a teacher makes a new assignment, and gets its link.
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::{i18n::FeatureStrings as _, share, share_url};
-use lesson::{Lesson, current_edition, extract_task, is_in_course, without_solutions};
+use super::link::{Assignment, LinkError, LinkOptions, assignment_link};
+use crate::{i18n::FeatureStrings as _, share};
 use session::play::LessonSource;
 use ui_base::{
-    assets,
     components::{Button, Dialog, Field, Notice, Tone, Variant},
     drawing::prose::render_prose,
     i18n::Strings,
-    platform::{
-        announce, clipboard,
-        route::{LESSON_PREFIX, Mode, Param, Route, Screen},
-    },
+    platform::{announce, clipboard},
 };
 
-const CUSTOM_LESSON: &str = "custom";
-const HIDDEN_ANSWERS: &str = "hidden";
 const DIALOG_ID: &str = "assign";
-
-#[derive(Clone, PartialEq)]
-pub(crate) enum Assignment {
-    Lesson(LessonSource, Rc<Lesson>),
-    /// The link that assigns a puzzle.
-    Puzzle(String, Secrecy),
-}
-
-/// What a student can find out about an assignment. A static site has nowhere to hide it.
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Secrecy {
-    Public,
-    WithoutSolution,
-    WithSolution,
-}
-
-/// What the teacher can choose about an assignment.
-#[derive(Clone, Copy, Default, PartialEq)]
-pub(crate) struct LinkOptions {
-    /// The index of the only step to assign.
-    task: Option<usize>,
-    marks_answers: bool,
-}
-
-/// Returns the URL, without a fragment, that assigns the lesson with this name.
-pub(crate) fn homework_url(name: &str, marks_answers: bool) -> Option<String> {
-    let url = share_url::screen_url(&Screen::Homework(name.to_owned()))?;
-    Some(if marks_answers {
-        url
-    } else {
-        format!("{url}&answers={HIDDEN_ANSWERS}")
-    })
-}
-
-pub(crate) fn url_hides_answers() -> bool {
-    Route::current()
-        .get(Param::Answers)
-        .is_some_and(|value| value == HIDDEN_ANSWERS)
-}
-
-async fn with_lesson_text(url: String, text: &str) -> Option<String> {
-    let fragment = share::encode_fragment(text.as_bytes()).await?;
-    Some(format!("{url}{LESSON_PREFIX}{fragment}"))
-}
-
-/// Returns the link that opens a teacher's lesson for practice.
-pub(crate) async fn own_lesson_link(text: &str) -> Option<String> {
-    let url = share_url::public_url(&Route::default().with_screen(Mode::Learn, &Screen::Custom))?;
-    with_lesson_text(url, text).await
-}
-
-/// Returns `None` if the URL carries no lesson, and an error if its text is truncated.
-pub(crate) async fn lesson_in_fragment() -> Option<Result<String, ()>> {
-    let fragment = Route::current().fragment()?;
-    Some(
-        share::decode_fragment(fragment.strip_prefix(LESSON_PREFIX)?)
-            .await
-            .ok_or(()),
-    )
-}
-
-pub(crate) async fn assignment_link(
-    assignment: &Assignment,
-    options: LinkOptions,
-) -> Option<String> {
-    let (source, lesson) = match assignment {
-        Assignment::Lesson(source, lesson) => (source, lesson),
-        Assignment::Puzzle(link, _) => return Some(link.clone()),
-    };
-    let has_questions = options.task.is_none() && lesson.questions().next().is_some();
-    let url = |name: &str| homework_url(name, options.marks_answers || !has_questions);
-    match (source, options.task) {
-        (LessonSource::Course(name), None) => url(name),
-        (LessonSource::Course(name), Some(step)) => {
-            url(&format!("{name}.{}.{}", lesson.edition(), step + 1))
-        }
-        (LessonSource::Own(text), task) => {
-            let text = task.map_or_else(|| Some(text.clone()), |step| extract_task(text, step))?;
-            with_lesson_text(url(CUSTOM_LESSON)?, &without_solutions(&text)).await
-        }
-    }
-}
-
-/// Returns the lesson that the URL assigns, or `None` if the link is truncated or names no lesson.
-pub(crate) async fn assignment_in_url() -> Option<LessonSource> {
-    let name = Route::current().get(Param::Homework)?;
-    if let [lesson, edition, step] = name.split('.').collect::<Vec<_>>()[..] {
-        let edition = edition.parse().ok().filter(|edition| {
-            is_in_course(lesson) && (1..=current_edition(lesson)).contains(edition)
-        })?;
-        let text = assets::fetch_lesson_text(lesson, edition).await?;
-        let task = extract_task(&text, step.parse::<usize>().ok()?.checked_sub(1)?)?;
-        // A student's record belongs to the exact text, and released links kept a Go task's solution.
-        let is_go_task = task.contains("\nprogram ");
-        return Some(LessonSource::Own(if is_go_task {
-            task
-        } else {
-            without_solutions(&task)
-        }));
-    }
-    if name != CUSTOM_LESSON {
-        return is_in_course(&name).then_some(LessonSource::Course(name));
-    }
-    lesson_in_fragment().await?.ok().map(LessonSource::Own)
-}
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {
@@ -138,18 +21,11 @@ pub(crate) struct Props {
     pub assignment: Assignment,
 }
 
-#[derive(Clone, PartialEq)]
-enum Link {
-    NotRequested,
-    Ready(String),
-    Unavailable,
-}
-
 /// The button that assigns a lesson as homework, and its dialog.
 #[component]
 pub(crate) fn AssignButton(props: &Props) -> Html {
     let strings = props.words.teaching();
-    let link = use_state_eq(|| Link::NotRequested);
+    let link = use_state_eq(|| None);
     let status = use_state_eq(|| "");
     let options = use_state_eq(LinkOptions::default);
     let choose = {
@@ -159,26 +35,31 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
             options.setter(),
             props.assignment.clone(),
         );
-        Callback::from(move |chosen| {
+        Callback::from(move |chosen: LinkOptions| {
             let (link, assignment) = (link.clone(), assignment.clone());
-            link.set(Link::NotRequested);
+            let chosen = LinkOptions {
+                seed: Some(super::random_seed()),
+                ..chosen
+            };
+            link.set(None);
             status.set("");
             options.set(chosen);
             spawn_local(async move {
-                link.set(
-                    assignment_link(&assignment, chosen)
-                        .await
-                        .map_or(Link::Unavailable, Link::Ready),
-                );
+                link.set(Some(assignment_link(&assignment, chosen).await));
             });
         })
     };
     let body = match &*link {
-        Link::NotRequested => Html::default(),
-        Link::Unavailable => {
-            html! { <Notice tone={Tone::Danger}><p>{ strings.no_assignment_link }</p></Notice> }
+        None => Html::default(),
+        Some(Err(error)) => {
+            let reason = match error {
+                LinkError::Unavailable => strings.no_assignment_link.to_owned(),
+                LinkError::Secret(reason) => props.words.language.localize(reason),
+                LinkError::KeyNotSaved => strings.answer_key_not_saved.to_owned(),
+            };
+            html! { <Notice tone={Tone::Danger}><p>{ reason }</p></Notice> }
         }
-        Link::Ready(link) => {
+        Some(Ok(link)) => {
             let code = link.find('?').filter(|_| link.starts_with("file:"));
             let link = &link[code.unwrap_or(0)..].to_owned();
             let messages = [strings.copy_by_hand, props.words.sheet().copied];
@@ -202,10 +83,16 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
         }
     };
     let secrecy = match &props.assignment {
-        Assignment::Lesson(LessonSource::Course(_), _) | Assignment::Puzzle(_, Secrecy::Public) => {
-            strings.built_in_is_public
+        Assignment::Lesson(LessonSource::Course(_), _)
+        | Assignment::Puzzle(LessonSource::Course(_)) => strings.built_in_is_public,
+        Assignment::Lesson(_, lesson)
+            if options.task.is_none() && lesson.questions().next().is_some() =>
+        {
+            match options.marks_answers {
+                true => strings.own_has_answers,
+                false => strings.own_lacks_answers,
+            }
         }
-        Assignment::Puzzle(_, Secrecy::WithSolution) => strings.solution_is_readable,
         _ => strings.own_is_readable,
     };
     html! {
@@ -218,8 +105,10 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
                 { render_task_choice(props, *options, &choose) }
                 { render_marking_choice(props, *options, &choose) }
                 { body }
-                <Notice><p>{ secrecy }</p></Notice>
-                if secrecy != strings.built_in_is_public { <p class="text-caption">{ strings.title_identifies }</p> }
+                if !matches!(*link, Some(Err(_))) {
+                    <Notice><p>{ secrecy }</p></Notice>
+                    <p class="text-caption">{ strings.link_identifies }</p>
+                }
                 <p>{ ui_base::manual::link("teaching.md#assign-homework", props.words.menu.teaching_guide, props.words) }</p>
             </Dialog>
         </>

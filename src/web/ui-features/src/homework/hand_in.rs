@@ -1,11 +1,14 @@
 //! The bar above a homework lesson, and the dialog in which the student saves the submission.
 
+use std::rc::Rc;
+
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::Answers;
 use crate::{
-    homework::version::LessonVersion,
+    discard_button::DiscardButton,
     i18n::FeatureStrings as _,
     send_buttons::{SendButtons, file_name_for},
 };
@@ -13,15 +16,14 @@ use lesson::Lesson;
 use session::{
     Session,
     homework::{Homework, puzzle_session},
-    play::{self, LessonSource},
     sheet::Submission,
 };
 use ui_base::{
-    components::{Button, Dialog, Field, Notice, Size, Target, Tone, Variant},
+    components::{Button, Dialog, Field, Notice, Size, Target, Tone},
     i18n::Strings,
     platform::{browser, route::HOMEWORK_PREFIX, storage::Key},
 };
-use ui_host::host::StableHost;
+use ui_host::host::{StableHost, links};
 
 pub const DIALOG_ID: &str = "hand-in";
 
@@ -29,59 +31,45 @@ pub const DIALOG_ID: &str = "hand-in";
 pub struct Props {
     pub words: &'static Strings,
     pub host: StableHost,
-    pub lesson: std::rc::Rc<Lesson>,
+    /// The lesson as its file has it, without the session's numbers.
+    pub lesson: Rc<Lesson>,
+    pub answers: Answers,
     /// Restarts the lesson after the answers were discarded.
     pub on_discard: Callback<MouseEvent>,
-    /// For a puzzle, which has no session: its text, the student's moves, and whether they solve it.
+    /// The student's moves, if the lesson is a puzzle. A puzzle has no session.
     #[prop_or_default]
-    pub puzzle: Option<(LessonVersion, String, bool)>,
+    pub puzzle_moves: Option<String>,
     #[prop_or_default]
     pub puzzle_hints: usize,
 }
 
 impl Props {
-    fn version(&self) -> Option<LessonVersion> {
-        self.puzzle
-            .as_ref()
-            .map(|(version, ..)| version.clone())
-            .or_else(|| self.host.0.read(LessonVersion::of))
+    /// Returns the sessions to hand in, or `None` if one of them could not be replayed.
+    async fn sessions(&self) -> Option<Vec<Session>> {
+        if let Some(moves) = &self.puzzle_moves {
+            return Some(vec![puzzle_session(self.lesson.source.as_ref()?, moves)?]);
+        }
+        let (host, mut sessions) = (&self.host.0, Vec::new());
+        for script in self.answers.scripts() {
+            sessions.push(links::replay_in_background(host, &script).await?);
+        }
+        // A lesson with stages is played in the Tour tab, in its only session.
+        if sessions.is_empty() || self.lesson.has_stages() {
+            sessions.push(host.read(Session::clone));
+        }
+        Some(sessions)
     }
 
-    /// Returns the number of steps done, and the submission unless it is too long.
-    fn submission(&self, name: &str, answers: &Answers) -> (usize, Option<Homework>) {
-        let submit = |session: &Session| Homework::new(session, name, answers.to_pairs());
-        if let Some((
-            LessonVersion {
-                source: LessonSource::Own(text),
-                ..
-            },
-            moves,
-            is_solved,
-        )) = &self.puzzle
-        {
-            return (
-                usize::from(*is_solved),
-                puzzle_session(text, moves).as_ref().and_then(submit),
-            );
-        }
-        let done = self
-            .host
-            .0
-            .read(|session| play::progress_with_own_numbers(session, &self.lesson));
-        let (done, homework) = (
-            done.iter().filter(|done| **done).count(),
-            self.host.0.read(submit),
-        );
-        match answers.most_steps_done() {
-            most if most > done => (
-                most,
-                homework.map(|homework| Homework {
-                    script: answers.furthest_script(),
-                    ..homework
-                }),
-            ),
-            _ => (done, homework),
-        }
+    /// Replays and grades the student's work, as the grade book will.
+    async fn submission(self) -> Option<Homework> {
+        Some(Homework {
+            assignment: self.answers.assignment(),
+            attempt_id: Some(self.answers.attempt_id()),
+            hints: Some(self.answers.hint_count() + self.puzzle_hints),
+            handed_in: Some(browser::unix_time()),
+            answers: self.answers.to_pairs(),
+            ..Homework::new(&self.sessions().await?, &self.lesson)?
+        })
     }
 }
 
@@ -140,8 +128,13 @@ struct HandInProps {
 #[component]
 fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
     let strings = bar.words.teaching();
-    // The file and the link get the same time, so that they are the same submission.
-    let (time, is_confirming) = (use_state(browser::unix_time), use_state_eq(|| false));
+    let submission = use_state(|| None);
+    {
+        let (bar, submission) = (bar.clone(), submission.setter());
+        use_effect_with((), move |()| {
+            spawn_local(async move { submission.set(Some(bar.submission().await)) });
+        });
+    }
     let student_id = use_state_eq(|| Key::StudentId.text());
     let on_id = {
         let student_id = student_id.setter();
@@ -151,61 +144,55 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
             student_id.set(text);
         }
     };
-    let Some(answers) = bar.version().as_ref().and_then(Answers::load) else {
-        return Html::default();
-    };
-    let (done, homework) = bar.submission(name, &answers);
-    let progress = (strings.hand_in_progress)(
-        done,
-        bar.lesson.steps.len(),
-        answers.to_pairs().len(),
-        bar.lesson.questions().count(),
-    );
-    let buttons = match homework {
-        _ if name.is_empty() => {
-            html! { <Notice tone={Tone::Danger}><p>{ strings.name_needed }</p></Notice> }
+    let result = match &*submission {
+        None => html! { <p>{ strings.checking_work }</p> },
+        Some(None) => {
+            html! { <Notice tone={Tone::Danger}><p>{ strings.cannot_check_work }</p></Notice> }
         }
-        None => html! { <Notice tone={Tone::Danger}><p>{ strings.too_long }</p></Notice> },
-        Some(homework) => render_buttons(
-            bar,
-            &homework
-                .with_student_id(&student_id)
-                .with_hints_and_time(answers.hint_count() + bar.puzzle_hints, *time)
-                .with_attempt_id(answers.attempt_id()),
-        ),
+        Some(Some(homework)) => html! {
+            <>
+                <p><b>{ describe_result(homework, bar.words) }</b></p>
+                <p>{ strings.hand_in_about }</p>
+                if name.is_empty() {
+                    <Notice tone={Tone::Danger}><p>{ strings.name_needed }</p></Notice>
+                } else {
+                    { render_buttons(bar, &homework.clone().signed(name, &student_id)) }
+                }
+            </>
+        },
     };
-    let discard = {
-        let (version, on_discard) = (bar.version(), bar.on_discard.clone());
-        move |event| {
-            version.iter().for_each(Answers::discard);
-            browser::toggle_popover(DIALOG_ID);
-            on_discard.emit(event);
-        }
-    };
-    let toggled = is_confirming.clone();
+    let answers = bar.answers.clone();
+    let on_confirm = bar.on_discard.reform(move |event| {
+        answers.discard();
+        browser::toggle_popover(DIALOG_ID);
+        event
+    });
     html! {
         <>
             <Field>
                 <input type="text" autocomplete="off" maxlength={Submission::NAME_MAX.to_string()}
                     aria-label={strings.student_id} placeholder={strings.student_id} value={(*student_id).clone()} oninput={on_id} />
             </Field>
-            <p><b>{ progress }</b></p>
-            <p>{ strings.hand_in_about }</p>
-            { buttons }
-            // A phone's sheet grows upward, so a confirmation below this button would appear under the finger.
-            if *is_confirming {
-                <Notice tone={Tone::Caution}>
-                    <div class="stack">
-                        <p>{ strings.discard_about }</p>
-                        <Button onclick={discard}>{ strings.confirm_discard }</Button>
-                    </div>
-                </Notice>
-            }
-            <Button variant={Variant::Quiet} onclick={move |_| toggled.set(!*toggled)}>
-                { if *is_confirming { strings.keep_answers } else { strings.discard } }
-            </Button>
+            <div class="stack">{ result }</div>
+            <DiscardButton label={strings.discard} about={strings.discard_about} confirm={strings.confirm_discard}
+                cancel={strings.keep_answers} {on_confirm} />
         </>
     }
+}
+
+fn describe_result(homework: &Homework, words: &Strings) -> Option<String> {
+    let (strings, grade) = (words.teaching(), &homework.recorded.as_ref()?.grade);
+    let count = |flags: &[bool]| flags.iter().filter(|is_done| **is_done).count();
+    let mut text = (strings.hand_in_progress)(
+        count(&grade.steps_done),
+        grade.steps_done.len(),
+        homework.answers.len(),
+        grade.questions.len(),
+    );
+    if !grade.tasks_solved.is_empty() {
+        text += &(strings.hand_in_tasks)(count(&grade.tasks_solved), grade.tasks_solved.len());
+    }
+    Some(text)
 }
 
 fn render_buttons(bar: &Props, homework: &Homework) -> Html {

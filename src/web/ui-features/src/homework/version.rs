@@ -2,7 +2,7 @@
 
 use crate::homework::Answers;
 use lesson::{FIRST_EDITION, current_edition};
-use session::{Session, play::LessonSource};
+use session::{Session, homework::AssignmentId, play::LessonSource};
 
 /// A custom lesson, or one edition of a built-in lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,15 +28,14 @@ impl LessonVersion {
         Self { source, edition }
     }
 
-    /// Returns the version in which the student has begun this lesson as homework.
-    pub(crate) fn begun_as_homework(source: &LessonSource) -> Option<Self> {
-        let mut version = Self::current(source.clone());
-        while version.edition >= FIRST_EDITION {
-            if Answers::load(&version).is_some() {
-                return Some(version);
-            }
-            version.edition -= 1;
-        }
-        None
+    /// Returns the version in which the student has begun an assignment, or else the current one.
+    pub(crate) fn for_homework(source: LessonSource, assignment: Option<AssignmentId>) -> Self {
+        let current = Self::current(source);
+        let mut versions = (FIRST_EDITION..=current.edition).rev().map(|edition| Self {
+            edition,
+            ..current.clone()
+        });
+        let begun = versions.find(|version| Answers::load(version, assignment).is_some());
+        begun.unwrap_or(current)
     }
 }

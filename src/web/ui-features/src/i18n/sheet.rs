@@ -192,7 +192,12 @@ ui_base::texts! {
 
     copied: &'static str = "Link copied.", "链接已复制。";
 
-    start_over: &'static str = "Start over", "重新开始";
+    start_over: &'static str = "Start over…", "重新开始…";
+    start_over_about: &'static str =
+        "This deletes your prediction, measurement and explanation. Save the lab sheet first to keep them.",
+        "这会删除你的预测、测量结果和解释。如果想保留，请先保存实验单。";
+    confirm_start_over: &'static str = "Yes, delete them", "确认删除";
+    keep_sheet: &'static str = "Keep my lab sheet", "保留我的实验单";
 
     files: &'static str = "Open files…", "打开文件…";
 

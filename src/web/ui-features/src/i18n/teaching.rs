@@ -21,11 +21,20 @@ ui_base::texts! {
         "Built-in lessons and puzzles are public, so a student can look up their answers and solutions. Use them for practice, not for exams.",
         "内置的课程和谜题是公开的，学生可以查到答案和解法。适合练习，不适合考试。";
     own_is_readable: &'static str =
-        "The link contains your text without its solution. A student who decodes it can read the hints, the checks and the right answers to questions.",
-        "链接里有你的题目文本，但不含解法。学生解码链接后，能看到提示、检查条件和选择题的正确答案。";
-    title_identifies: &'static str =
-        "If you correct it later, it gets a new link, in which students start over. A corrected title or explanation keeps its column in the grade book.",
-        "以后修改它会得到新的链接，学生在新链接里要从头做起。只改标题或讲解时，它在成绩册里仍记在同一列。";
+        "The link contains your text without its solutions and comments. A student who decodes it can read the hints, checks and explanations.",
+        "链接里有你的题目文本，但不含解法和注释。学生解码链接后，能看到提示、检查条件和讲解。";
+    own_has_answers: &'static str =
+        "The link contains your text without its solutions and comments. It does contain the right answers, because students are shown them.",
+        "链接里有你的题目文本，不含解法和注释。因为要向学生显示正确答案，所以链接里含有答案。";
+    own_lacks_answers: &'static str =
+        "The link contains no solutions, comments or right answers. This browser's grade book keeps the answers. To grade elsewhere, add your lesson's file to the submissions.",
+        "链接里不含解法、注释和正确答案。答案保存在本浏览器的成绩册里。要在别处批改，请把你的课程文件和学生的提交一起添加。";
+    link_identifies: &'static str =
+        "Each new link is a new assignment, with its own column in the grade book. Send the whole class the same link.",
+        "每个新链接都是一份新作业，在成绩册里单独占一列。请给全班发同一个链接。";
+    answer_key_not_saved: &'static str =
+        "Couldn't create a link, because this browser can't store the right answers in its grade book. Free some storage in My work, or use another browser.",
+        "无法生成链接：本浏览器无法把正确答案存入成绩册。请在“我的作品”里腾出空间，或换一个浏览器。";
     mark_answers: &'static str = "Show students the right answer after each question", "每道题作答后向学生显示正确答案";
     answer_saved: &'static str = "Your answer is saved. Your teacher will mark it.", "答案已保存，将由老师批改。";
     student_id: &'static str = "Student ID (optional)", "学号（可不填）";
@@ -33,9 +42,6 @@ ui_base::texts! {
     broken_lesson_link: &'static str =
         "This lesson link is incomplete or invalid. Copy the whole link, or ask for it again.",
         "课程链接不完整或无效。请复制完整的链接，或重新索取。";
-    solution_is_readable: &'static str =
-        "This puzzle needs its solution to run, so the link contains it. A student who decodes the link can read it.",
-        "这个谜题要靠解法才能运行，所以链接里含有解法。学生解码链接后就能看到。";
     offline_assignment: &'static str =
         "This copy of the app is a file on your disk, so send this code instead of a link. Students paste it into the search box of their copy's Lessons tab.",
         "这个应用是你磁盘上的文件，所以请发送这段代码而不是链接。学生把它粘贴到自己那份应用“课程”页的搜索框里即可。";
@@ -63,14 +69,23 @@ ui_base::texts! {
     hand_in_progress: fn(usize, usize, usize, usize) -> String =
         |done, steps, answered, questions| if questions == 0 { format!("Steps done: {done} of {steps}.") } else { format!("Steps done: {done} of {steps}. Questions answered: {answered} of {questions}.") },
         |done, steps, answered, questions| if questions == 0 { format!("已完成 {done} / {steps} 步。") } else { format!("已完成 {done} / {steps} 步，已回答 {answered} / {questions} 题。") };
+    /// Takes the numbers of solved tasks and of tasks.
+    hand_in_tasks: fn(usize, usize) -> String =
+        |solved, tasks| format!(" Tasks solved: {solved} of {tasks}."),
+        |solved, tasks| format!("已解决 {solved} / {tasks} 个任务。");
+    checking_work: &'static str = "Checking your work…", "正在检查你的作业…";
+    cannot_check_work: &'static str =
+        "Couldn't load what is needed to check your work. Nothing is lost. Check your connection, and open this dialog again.",
+        "无法加载检查作业所需的文件。你的作业没有丢失。请检查网络，然后重新打开此对话框。";
+    skip_task: &'static str = "Skip to the next task", "先做下一个任务";
     hand_in_about: &'static str =
         "Nothing is uploaded. Send the file or the link to your teacher. Both contain your name, your answers and \
          the commands that you ran.",
         "不会上传任何内容。请把文件或链接发给老师，其中包含你的名字、答案和运行过的命令。";
     name_needed: &'static str = "Enter your name first.", "请先填写名字。";
     too_long: &'static str =
-        "This session is too long to hand in (over 1 MB, or 12 simulated hours). Discard your answers and start again.",
-        "本次会话太长，无法提交（超过 1 MB 或 12 个模拟小时）。请放弃答案后重做。";
+        "Your last command was undone, because a homework session can't exceed 12 simulated hours or 1 MB. Your earlier work is kept.",
+        "上一条命令已被撤销：作业的会话不能超过 12 个模拟小时或 1 MB。之前的作答都还在。";
     save_file: &'static str = "Save file", "保存文件";
     copy_text: &'static str = "Copy as text", "复制为文本";
     text_copied: &'static str = "Copied. Paste it into a message to your teacher.", "已复制，请粘贴到消息里发给老师。";

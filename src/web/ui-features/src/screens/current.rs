@@ -1,9 +1,9 @@
 //! Says which screen is shown, and keeps the URL in step with it. The answer comes from the host alone, so
 //! the URL never waits for a render.
 
-use super::{challenge, player};
+use super::challenge;
 use crate::{
-    homework::version::LessonVersion,
+    homework::{Answers, version::LessonVersion, with_assignment_id},
     share::SharedView,
     tab::{self, Tab},
 };
@@ -43,10 +43,7 @@ pub fn highlighted_tab(host: &Host) -> Tab {
 
 /// Returns what the *Share* button shares. Homework has none, because its session is the solution.
 pub fn shared_view(host: &Host) -> Option<SharedView> {
-    let is_homework = || {
-        host.read(LessonVersion::of)
-            .is_some_and(|version| player::load_answers(&version).is_some())
-    };
+    let is_homework = || Answers::of_session(host).is_some();
     Some(match current(host) {
         Screen::Homework(_) => return None,
         Screen::Custom | Screen::Playground if is_homework() => return None,
@@ -96,10 +93,10 @@ pub(super) fn activity_screen(host: &Host) -> Option<Screen> {
                 || super::library::cached(&version).is_some_and(|lesson| lesson.has_stages());
             (!is_staged()).then_some(Screen::Custom)
         }
-        LessonSource::Course(name) if player::load_answers(&version).is_some() => {
-            Some(Screen::Homework(name.clone()))
-        }
-        LessonSource::Course(name) => Some(Screen::lesson(name, host.player_step())),
+        LessonSource::Course(name) => Some(match Answers::of_session(host) {
+            Some(answers) => Screen::Homework(with_assignment_id(name, answers.assignment())),
+            None => Screen::lesson(name, host.player_step()),
+        }),
     }
 }
 

@@ -23,7 +23,7 @@ use ui_base::{
         route::{Mode, Param, Route, Screen, history},
     },
 };
-use ui_host::host::{Host, Session, initial_session};
+use ui_host::host::{Host, Session, SessionOrigin, initial_session};
 
 /// How the user got to a screen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -165,15 +165,18 @@ pub(super) fn show_opened_script(host: &Host) {
     Tab::Playground.select(host);
 }
 
-/// Switches to a session that satisfies `is_target`, unless the active one does. Calls `new` if none is open.
+/// Switches to a session that satisfies `is_target` and is not homework, unless the active one does. Calls `new`
+/// if none is open. Returns `false` if that gives none either.
 pub(super) fn switch_session(
     host: &Host,
     is_target: impl Fn(&Session) -> bool,
     new: impl FnOnce() -> Option<Session>,
-) {
-    if !host.read(&is_target) {
-        host.switch_session(is_target, new);
-    }
+) -> bool {
+    let is_practice =
+        |session: &Session, origin| origin != SessionOrigin::Homework && is_target(session);
+    let origin = host.origin();
+    host.read(|session| is_practice(session, origin))
+        || host.switch_session_by_origin(is_practice, new)
 }
 
 /// Opens pasted text if it is an assignment's link, or the code that an offline copy makes instead.

@@ -5,7 +5,10 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use session::sheet::{Outcome, Sheet, Submission};
+use session::{
+    provenance::{FIRST_RELEASE, RELEASE},
+    sheet::{Outcome, Sheet, Submission},
+};
 use ui_base::platform::{storage::Key, work::WorkerMessage};
 
 /// The state of a lab sheet that a student is filling in.
@@ -13,6 +16,7 @@ use ui_base::platform::{storage::Key, work::WorkerMessage};
 pub(super) struct SheetForm {
     pub(super) sheet: Sheet,
     pub(super) name: String,
+    pub(super) student_id: String,
     /// The text of the prediction field for each measure that the student must predict.
     pub(super) predicted: Vec<String>,
     pub(super) explanation: String,
@@ -21,6 +25,8 @@ pub(super) struct SheetForm {
     /// The number of finished runs, or `None` if no measurement is in progress.
     pub(super) completed_runs: Option<u64>,
     pub(super) outcome: Option<Outcome>,
+    /// The release that measured the outcome.
+    release: String,
     /// Whether the last measurement failed.
     pub(super) failed: bool,
 }
@@ -28,6 +34,7 @@ pub(super) struct SheetForm {
 /// An action that updates a lab sheet form.
 pub(super) enum FormAction {
     Name(String),
+    StudentId(String),
     Predict(usize, String),
     Explain(String),
     Begin,
@@ -49,6 +56,8 @@ impl SheetForm {
         Self {
             sheet,
             name: Key::StudentName.text(),
+            student_id: Key::StudentId.text(),
+            release: RELEASE.to_owned(),
             predicted: sheet.predicted_measures().map(|_| String::new()).collect(),
             explanation: String::new(),
             attempt: String::new(),
@@ -69,6 +78,8 @@ impl SheetForm {
         };
         Self {
             name: saved.name,
+            student_id: saved.student_id,
+            release: saved.release.unwrap_or_else(|| FIRST_RELEASE.to_owned()),
             predicted: saved.predicted.iter().map(u64::to_string).collect(),
             explanation: saved.explanation,
             attempt: saved.attempt,
@@ -84,6 +95,9 @@ impl SheetForm {
         Some(Submission {
             sheet: self.sheet,
             name: self.name.trim().to_owned(),
+            student_id: self.student_id.trim().to_owned(),
+            release: Some(self.release.clone()),
+            is_edited: false,
             predicted: predicted.collect::<Option<_>>()?,
             outcome: self.outcome.clone()?,
             attempt: self.attempt.clone(),
@@ -106,6 +120,10 @@ impl Reducible for SheetForm {
         let mut next = (*self).clone();
         match action {
             FormAction::Name(text) => next.name = text,
+            FormAction::StudentId(text) => {
+                Key::StudentId.set(text.trim());
+                next.student_id = text;
+            }
             FormAction::Predict(index, text) => next.predicted[index] = text,
             FormAction::Explain(text) => next.explanation = text,
             FormAction::Begin => (next.completed_runs, next.failed) = (Some(0), false),
@@ -120,12 +138,13 @@ impl Reducible for SheetForm {
             }
             FormAction::WorkerEvent(WorkerMessage::Measured(outcome)) => {
                 (next.completed_runs, next.outcome) = (None, Some(outcome));
+                RELEASE.clone_into(&mut next.release);
                 next.save_student_name();
             }
             FormAction::WorkerEvent(_) => (next.completed_runs, next.failed) = (None, true),
             FormAction::Reset => next = Self::empty(self.sheet),
         }
-        if (&next.outcome, &next.explanation) != (&self.outcome, &self.explanation) {
+        if next.to_submission() != self.to_submission() {
             next.save();
         }
         Rc::new(next)

@@ -8,13 +8,14 @@ use super::{
     form::{FormAction, SheetForm},
 };
 use crate::{
+    discard_button::DiscardButton,
     guide::Foot,
     i18n::FeatureStrings as _,
     send_buttons::{SendButtons, file_name_for},
 };
 use session::sheet::{Attempt, Measure, Outcome, RUNS_PER_EXPERIMENT, Sheet, Submission};
 use ui_base::{
-    components::{Button, Field, Shown, Variant},
+    components::{Field, Shown},
     drawing::prose::render_prose,
     i18n::Strings,
     platform::{
@@ -237,7 +238,7 @@ impl SheetView<'_> {
     pub(super) fn render_explanation(&self) -> Html {
         let (strings, form) = (self.strings.sheet(), self.form);
         let reset = form.dispatcher();
-        let reset = Callback::from(move |_: MouseEvent| reset.dispatch(FormAction::Reset));
+        let on_confirm = Callback::from(move |_: MouseEvent| reset.dispatch(FormAction::Reset));
         html! {
             <>
                 <h3>{ strings.explain }</h3>
@@ -245,14 +246,18 @@ impl SheetView<'_> {
                 <Field><textarea rows="5" aria-label={strings.explanation}
                     maxlength={Submission::TEXT_MAX.to_string()} value={form.explanation.clone()}
                     oninput={self.input_callback(FormAction::Explain)} /></Field>
+                <label>
+                    <span>{ self.strings.teaching().student_id }</span>
+                    <Field><input type="text" autocomplete="off" maxlength={Submission::NAME_MAX.to_string()}
+                        value={form.student_id.clone()} oninput={self.input_callback(FormAction::StudentId)} /></Field>
+                </label>
                 if let Some(submission) = form.to_submission() {
                     <SendButtons words={self.strings} text={submission.to_string()} link_prefix={SHEET_PREFIX}
                         file_name={file_name_for(&submission.name, &submission.sheet.name(), "sheet")} />
                 }
-                <div class="act">
-                    <Button variant={Variant::Quiet} onclick={reset}>
-                        { strings.start_over }
-                    </Button>
+                <div class="stack">
+                    <DiscardButton label={strings.start_over} about={strings.start_over_about}
+                        confirm={strings.confirm_start_over} cancel={strings.keep_sheet} {on_confirm} />
                 </div>
             </>
         }

@@ -11,6 +11,8 @@ pub enum SessionOrigin {
     Own,
     /// A separate cluster for the tour, which needs an empty store.
     Tour,
+    /// A lesson that a homework link opened. Practice never resumes it.
+    Homework,
     /// A shared link or a script.
     Link,
     /// The dialog for a new cluster with custom settings.
@@ -24,8 +26,9 @@ pub enum SessionOrigin {
 }
 
 /// The names under which the origins are stored.
-const NAMES: [(SessionOrigin, &str); 6] = [
+const NAMES: [(SessionOrigin, &str); 7] = [
     (SessionOrigin::Tour, "tour"),
+    (SessionOrigin::Homework, "homework"),
     (SessionOrigin::Link, "link"),
     (SessionOrigin::CustomSettings, "settings"),
     (SessionOrigin::Counterexample, "counterexample"),
@@ -36,7 +39,7 @@ const NAMES: [(SessionOrigin, &str); 6] = [
 impl SessionOrigin {
     /// Whether no tab leads to the session, so that a notice has to name it and offer the way back.
     pub const fn is_foreign(self) -> bool {
-        !matches!(self, Self::Own | Self::Tour)
+        !matches!(self, Self::Own | Self::Tour | Self::Homework)
     }
 
     pub(super) fn load(drafts: &Drafts) -> Self {

@@ -106,7 +106,7 @@ released! {
         another_way: Vec<LessonLine>, wrong_way: Vec<LessonLine>, clients: Vec<Text>,
         programs: Vec<(String, String)>, keywords: String, references: Vec<Reference>,
         moved: Vec<usize>,
-    } without earlier_edition, source, recap, own_programs
+    } without hides_answers, earlier_edition, source, recap, own_programs
 }
 
 released! {

@@ -70,15 +70,6 @@ impl Progress {
         };
         self.steps_done.get(self.current_step) == Some(&true) && !has_more
     }
-
-    /// Returns the value of a step's `data-state` attribute: `done`, `current` or `later`.
-    pub fn step_state_name(&self, step: usize) -> &'static str {
-        match self.steps_done.get(step) {
-            Some(true) => "done",
-            _ if step == self.current_step => "current",
-            _ => "later",
-        }
-    }
 }
 
 /// The time at which a step was opened, and how often each of its commands had already been typed

@@ -12,19 +12,21 @@ use crate::{
     view::{LeaseBar, StoreView},
 };
 use lesson::{
-    parse,
+    CannotAssign, parse,
     puzzle::{Chapter, KeyChange, TARGET_FORMAT, TargetEvent},
-    without_solutions,
+    student_copy,
 };
 use units::{Arrange, LeaseId, golang};
 
 /// Later formats keep the meaning that conditions have in this one.
 const FIRST_FORMAT_WITH_REVISED_CONDITIONS: &str = "format 6";
 
-/// Like [`without_solutions`], but first gives a history puzzle its `target` lines. The puzzle keeps its
-/// solution if those would not create the same history.
-pub fn puzzle_without_solution(text: &str) -> String {
-    with_target(text).unwrap_or_else(|| without_solutions(text))
+/// Like [`student_copy`], but first gives a history puzzle its `target` lines.
+///
+/// # Errors
+/// Also fails if those would not create the same history.
+pub fn puzzle_without_solution(text: &str) -> Result<String, CannotAssign> {
+    with_target(text).map_or_else(|| student_copy(text, false), Ok)
 }
 
 fn open(text: &str) -> Option<Game> {
@@ -52,11 +54,11 @@ fn with_target(text: &str) -> Option<String> {
             described += &format!("\ntarget {event}");
         }
     }
-    let stripped = without_solutions(&described);
+    let stripped = student_copy(&described, false).ok()?;
     let created = open(&stripped)?;
     let (goal, created) = (game.goal()?, created.goal()?);
     let is_same = compare(goal, created).first.is_none() && compare(created, goal).first.is_none();
-    (is_same && stripped != described).then_some(stripped)
+    is_same.then_some(stripped)
 }
 
 /// Returns what a revision did to each key, in order.

@@ -8,7 +8,7 @@ use crate::{
     presentation::Direction,
     screens::{
         library,
-        navigation::{Prepared, load_failed},
+        navigation::{Prepared, load_failed, switch_session},
         player, puzzle,
     },
 };
@@ -49,10 +49,7 @@ pub(in crate::screens) async fn prepare_part(
         return Some(Err(load_failed()));
     };
     let is_same = |session: &Session| LessonVersion::of(session).as_ref() == Some(&version);
-    if arrival.is_none()
-        && step.is_none()
-        && (host.read(is_same) || host.switch_session(is_same, || None))
-    {
+    if arrival.is_none() && step.is_none() && switch_session(host, is_same, || None) {
         host.ensure_step_player(&lesson);
         return Some(Ok(None));
     }
@@ -128,7 +125,7 @@ async fn open_exercise(
     let is_loaded = library::fetch_lesson_resources(&mut lesson).await;
     (is_loaded && host.is_current_opening(opening)).then_some(())?;
     let is_same = |session: &Session| session.lesson().as_ref() == Some(&source);
-    if arrival.is_none() && (host.read(is_same) || host.switch_session(is_same, || None)) {
+    if arrival.is_none() && switch_session(host, is_same, || None) {
         return Some(());
     }
     let (step, session) = match arrival {

@@ -14,7 +14,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::{homework::version::LessonVersion, i18n::FeatureStrings as _};
+use crate::{homework::Answers, i18n::FeatureStrings as _};
 use lesson::{Highlight, Lesson, Picture, Step, Target};
 use session::{PaneData, play::Progress};
 use ui_base::{
@@ -59,12 +59,7 @@ impl Props {
 
     /// Whether the step is a task that is not homework, so that previews may help.
     fn is_practice(&self) -> bool {
-        self.is_task()
-            && self
-                .pane
-                .host
-                .read(session::Session::lesson)
-                .is_some_and(|source| LessonVersion::begun_as_homework(&source).is_none())
+        self.is_task() && !self.is_homework()
     }
 
     /// Whether the step is neither a task nor part of homework, where an explanation could give away an answer.
@@ -73,8 +68,7 @@ impl Props {
     }
 
     fn is_homework(&self) -> bool {
-        let source = self.pane.host.read(session::Session::lesson);
-        source.is_some_and(|source| LessonVersion::begun_as_homework(&source).is_some())
+        Answers::of_session(&self.pane.host).is_some()
     }
 
     fn cluster_options(&self) -> LessonOptions {

@@ -5,9 +5,9 @@ use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen_futures::spawn_local;
 use yew::functional::UseForceUpdateHandle;
 
-use super::{Focus, GUESSES, HINTS_REQUESTED, LessonState, homework, question_key};
+use super::{Focus, HINTS_REQUESTED, LessonState, sessions};
 use crate::{
-    homework::{HAND_IN_DIALOG_ID, version::LessonVersion},
+    homework::{Answers, HAND_IN_DIALOG_ID, version::LessonVersion},
     presentation::Direction,
     screens::{editor, library, navigation},
 };
@@ -264,8 +264,7 @@ impl LessonController {
         if let Some((_, step)) =
             shown.filter(|(lesson, step)| self.hints() < lesson.steps[*step].hints.len())
         {
-            let version = self.host.read(LessonVersion::of);
-            if let Some(answers) = version.as_ref().and_then(homework::load_answers) {
+            if let Some(answers) = Answers::of_session(&self.host) {
                 answers.record_hint(step, self.hints());
             }
             self.state.borrow_mut().pending_focus = Some(Focus::NewestHint);
@@ -274,14 +273,13 @@ impl LessonController {
     }
 
     fn record_answer(&self, choice: usize) {
-        if let Some((lesson, step_index)) = self.current_lesson_and_step() {
-            let version = self.host.read(LessonVersion::of);
-            if let Some(mut answers) = version.as_ref().and_then(homework::load_answers) {
-                return answers.choose(step_index, choice);
-            }
-            GUESSES.with_borrow_mut(|guesses| {
-                *guesses.entry(&question_key(&lesson, step_index)) = Some(choice);
-            });
+        match (
+            self.current_lesson_and_step(),
+            Answers::of_session(&self.host),
+        ) {
+            (Some((_, step)), Some(mut answers)) => answers.choose(step, choice),
+            (Some((_, step)), None) => sessions::set_guess(&self.host, step, choice),
+            (None, _) => {}
         }
     }
 }

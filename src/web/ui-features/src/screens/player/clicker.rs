@@ -1,8 +1,11 @@
 //! Goes back through a presented lesson: through the presenter's own commands, the script's, and hints.
 
-use super::actions::LessonController;
+use super::{
+    actions::LessonController,
+    sessions::{Pass, new_session},
+};
 use crate::{
-    homework::version::LessonVersion,
+    homework::{Answers, version::LessonVersion},
     presentation::Direction,
     screens::{lecture::Place, navigation},
 };
@@ -18,10 +21,7 @@ pub(in crate::screens) fn play_to_end_of_step(
     source: &LessonSource,
     step: usize,
 ) -> Option<Session> {
-    let mut session = match source {
-        LessonSource::Own(text) => play::open_custom_at_step(lesson, text, step).ok()?,
-        LessonSource::Course(_) => play::open_at_step(lesson, step).ok()?,
-    };
+    let mut session = new_session(lesson, source, step)?;
     play::play_step_with_programs(lesson, &lesson.steps[step], &mut session).ok()?;
     Some(session)
 }
@@ -58,11 +58,7 @@ impl LessonController {
         );
         self.state.borrow_mut().autoplay = None;
         host.discard_queued_commands();
-        let is_homework = host
-            .read(LessonVersion::of)
-            .as_ref()
-            .and_then(super::homework::load_answers)
-            .is_some();
+        let is_homework = Answers::of_session(host).is_some();
         if progress.has_run_any_command() && !step.hints.is_empty() && !is_homework {
             self.set_hints(step.hints.len() + 1);
         }
@@ -82,6 +78,8 @@ impl LessonController {
             self.set_hints(self.hints() - 1);
         } else if first.is_some_and(|first| index <= first) {
             self.leave_part(Direction::Backward);
+        } else if index > 0 && is_homework && step.after.is_some() {
+            self.go_to_step(index - 1);
         } else if index > 0 && step.after.is_some() {
             // This step has undone the one before it.
             self.open_at_end_of_step(&lesson, index - 1);
@@ -100,9 +98,11 @@ impl LessonController {
                 && play::progress(session, lesson).get(step..step + 2) == Some(&[true, false])
                 && play::task_status(session, &lesson.steps[step + 1]).is_none()
         };
+        let pass = Pass::current(&self.host, lesson);
         navigation::switch_session(&self.host, is_at_end, || {
             play_to_end_of_step(lesson, &version.as_ref()?.source, step)
         });
+        pass.adopt_active_session(&self.host, lesson);
         self.show_step(lesson, step);
     }
 }

@@ -1,39 +1,163 @@
-//! Keeps a student's answers in step with the lesson.
+//! Opens a student's homework, and keeps its record in step with the session.
 
+use super::{
+    opening::{load_with_resources, open_player},
+    sessions::{self, Pass},
+};
 use crate::{
-    homework::{Answers, version::LessonVersion},
+    homework::{self, Answers, part_of, version::LessonVersion},
+    i18n::FeatureStrings as _,
     presentation,
+    screens::navigation::{self, Prepared, load_failed, words},
 };
 use lesson::Lesson;
-use session::play::{LessonSource, Progress};
-use ui_base::platform::{
-    route::{Param, Route},
-    storage::saved_work::WorkKind,
+use session::{
+    homework::without_last_command,
+    play::{Progress, Standing},
 };
+use ui_base::platform::route::{Route, Screen};
+use ui_host::host::{Host, Session, links};
 
-/// Returns the student's answers if the lesson is homework. A teacher who has tried a built-in lesson's
-/// homework link can still present that lesson, but presenting does not unlock a student's homework.
-pub(in crate::screens) fn load_answers(version: &LessonVersion) -> Option<Answers> {
-    Answers::load(version).filter(|_| {
-        !presentation::is_on()
-            || matches!(&version.source, LessonSource::Own(text) if !is_presenters_own(text))
-            || Route::current().has(Param::Homework)
-    })
+/// Opens the lesson that the URL assigns, or resumes it if the student has begun.
+pub(in crate::screens) async fn prepare_homework(host: &Host) -> Prepared {
+    let broken_link = || words().teaching().broken_assignment.to_owned();
+    let hides_answers = homework::url_hides_answers();
+    let (source, id) = homework::assignment_in_url()
+        .await
+        .ok_or_else(broken_link)?;
+    let version = LessonVersion::for_homework(source, id);
+    let lesson = load_with_resources(&version, broken_link).await?;
+    let answers = Answers::begin(&version, id);
+    if hides_answers {
+        answers.hide_right_answers();
+    }
+    if answers.needs_upgrade() {
+        let single = replay_single_session(host, &answers).await?;
+        answers.upgrade(&lesson, single.as_ref());
+        let is_lesson = |session: &Session| LessonVersion::of(session).as_ref() == Some(&version);
+        if navigation::switch_session(host, is_lesson, || single) && !sessions::is_in_a_pass(host) {
+            answers.bind_session(host);
+        }
+    }
+    if Answers::of_session(host).is_none_or(|open| open.attempt_id() != answers.attempt_id()) {
+        let done = answers.steps_done(&lesson);
+        let step = done.iter().position(|is_done| !is_done);
+        let step = step.unwrap_or(done.len() - 1);
+        open_part(host, &Pass::of_homework(answers), &lesson, &version, step).await?;
+    }
+    open_player(host);
+    Ok(None)
 }
 
-fn is_presenters_own(text: &str) -> bool {
-    WorkKind::Draft.find(|draft| draft == text).is_some()
+async fn replay_single_session(host: &Host, answers: &Answers) -> Result<Option<Session>, String> {
+    let Some(script) = answers.single_script() else {
+        return Ok(None);
+    };
+    let session = links::replay_in_background(host, &script).await;
+    session.map(Some).ok_or_else(load_failed)
+}
+
+/// In release 0.1.0, every session of an assigned lesson was homework. Makes a restored one homework again.
+pub(super) async fn adopt_restored_session(host: &Host, version: &LessonVersion, lesson: &Lesson) {
+    let is_practice = sessions::is_in_a_pass(host)
+        || host.is_foreign_session()
+        || presentation::is_on()
+        || matches!(Route::current().screen(), Screen::Lesson { .. });
+    let answers =
+        Answers::load(version, None).filter(|answers| !is_practice && answers.needs_upgrade());
+    if let Some(answers) = answers {
+        answers.bind_session(host);
+        if let Ok(single) = replay_single_session(host, &answers).await {
+            answers.upgrade(lesson, single.as_ref());
+        }
+    }
+}
+
+/// Switches to the session of the part that has `step`: the open one, the one that is kept, or a new one.
+pub(super) async fn open_part(
+    host: &Host,
+    pass: &Pass,
+    lesson: &Lesson,
+    version: &LessonVersion,
+    step: usize,
+) -> Result<(), String> {
+    if !pass.resume(host, lesson, step) {
+        let kept = pass
+            .homework
+            .as_ref()
+            .and_then(|answers| answers.script(part_of(lesson, step)));
+        let session = match kept {
+            Some(script) => links::replay_in_background(host, &script).await,
+            None => sessions::new_session(lesson, &version.source, step),
+        };
+        pass.continue_in(host, lesson, Some(session.ok_or_else(load_failed)?));
+    }
+    Ok(())
+}
+
+/// Whether the student has done nothing in the active session, so that there is nothing to keep.
+pub(super) fn is_untouched(answers: &Answers, progress: &Progress) -> bool {
+    match &progress.task {
+        Some(task) => !task.has_moves && !task.is_solved(),
+        None => {
+            progress.current_step == 0
+                && answers.choice(0).is_none()
+                && !progress.has_run_any_command()
+                && progress.standing == Standing::Following
+        }
+    }
+}
+
+/// Keeps the active session for handing in. Returns `false` if it has become too long for that.
+pub(super) fn keep_session(
+    host: &Host,
+    answers: &Answers,
+    lesson: &Lesson,
+    progress: &Progress,
+) -> bool {
+    let (part, guided) = (
+        sessions::active_part(host, lesson),
+        lesson.guided_steps().len(),
+    );
+    let done = match part < guided {
+        true => progress
+            .steps_done
+            .iter()
+            .take(guided)
+            .take_while(|is_done| **is_done)
+            .count(),
+        // The rest of a command may still break one of the task's rules.
+        false => usize::from(progress.steps_done.get(part) == Some(&true) && !progress.is_busy),
+    };
+    answers.needs_upgrade()
+        || host
+            .read(|session| answers.keep(part, done, session))
+            .is_ok()
+}
+
+/// Continues from before the command that made the session too long to hand in.
+pub(super) fn refuse_last_command(
+    host: &Host,
+    lesson: &Lesson,
+    version: &LessonVersion,
+    step: usize,
+) {
+    let earlier = host.read(without_last_command);
+    let session = earlier.or_else(|| sessions::new_session(lesson, &version.source, step));
+    host.discard_queued_commands();
+    Pass::current(host, lesson).continue_in(host, lesson, session);
+    super::opening::show_step(host, lesson, step);
+    host.set_screen_error(Some(words().teaching().too_long.to_owned()));
 }
 
 /// Locks the answer of every step whose result the student can have seen.
 pub(super) fn lock_revealed_answers(answers: &mut Answers, lesson: &Lesson, progress: &Progress) {
+    let steps_done = answers.steps_done(lesson);
+    let hides_answers = lesson.hides_answers || answers.hides_right_answers();
     for (step, question) in lesson.questions() {
-        let is_revealed = (progress.steps_done.get(step) == Some(&true)
-            && !lesson.steps[step].only_asks())
+        let is_revealed = (steps_done[step] && !lesson.steps[step].only_asks())
             || (step == progress.current_step && progress.has_run_any_command())
-            || (question.is_conceptual()
-                && answers.choice(step).is_some()
-                && !answers.hides_right_answers());
+            || (question.is_conceptual() && answers.choice(step).is_some() && !hides_answers);
         if is_revealed {
             answers.lock(step);
         }

@@ -1,7 +1,7 @@
 //! The screen of a lesson.
 //!
 //! `session::play::Player` decides which step is shown and whether it is done. This module holds only
-//! UI state, such as the user's answers and the number of hints requested.
+//! UI state, such as the number of hints requested.
 
 mod actions;
 mod clicker;
@@ -13,12 +13,13 @@ mod homework;
 mod opening;
 mod progress;
 mod question;
+mod sessions;
 mod step;
 mod steps;
 mod task;
 mod view;
 
-use std::{cell::RefCell, rc::Rc};
+use std::rc::Rc;
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -30,15 +31,14 @@ use super::{
     saved_progress::SavedProgress,
     session_local::SessionLocal,
 };
-use crate::homework::version::LessonVersion;
+use crate::homework::{Answers, version::LessonVersion};
 use actions::{AutoplayPhase, LessonController};
 pub(super) use clicker::play_to_end_of_step;
 pub use detour::detour_note;
-pub(super) use homework::load_answers;
+pub(super) use homework::prepare_homework;
 use lesson::Lesson;
 pub(super) use opening::{
-    open_custom_lesson, prepare_active_lesson, prepare_homework, prepare_lesson,
-    prepare_linked_lesson, show_step,
+    open_custom_lesson, prepare_active_lesson, prepare_lesson, prepare_linked_lesson, show_step,
 };
 use progress::ProgressTracker;
 use session::{
@@ -47,18 +47,16 @@ use session::{
 };
 use ui_base::{
     drawing::memo::AlwaysEqual,
-    name_map::NameMap,
     platform::{browser, route::Screen},
     prefs,
 };
 use ui_host::host::{Host, Session};
 use ui_terminal::program;
+use units::Micros;
 use view::LessonView;
 
-// These also survive a switch to the other view.
+// This also survives a switch to the other view.
 thread_local! {
-    /// The answer that the user chose for each question, keyed by [`question_key`].
-    static GUESSES: RefCell<NameMap<Option<usize>>> = RefCell::default();
     /// The number of hints requested in the current step.
     static HINTS_REQUESTED: SessionLocal<usize> = SessionLocal::default();
 }
@@ -69,12 +67,20 @@ enum Focus {
     NewestHint,
 }
 
+/// The session's ID, its number of inputs, its time in units of [`KEEP_INTERVAL`], and its progress.
+type KeptSession = (u32, usize, u64, Rc<Progress>);
+
+/// How often a homework session in which only time passes is kept, and checked against the time limit.
+const KEEP_INTERVAL: Micros = Micros::from_secs(600);
+
 #[derive(Default)]
 struct LessonState {
     progress: ProgressTracker,
     saved_progress: SavedProgress,
     /// The index of the step whose commands are being run automatically, and the phase of that run.
     autoplay: Option<(usize, AutoplayPhase)>,
+    /// What homework's session was like when it was last kept.
+    kept: Option<KeptSession>,
     pending_focus: Option<Focus>,
     /// The finished step whose explanation was last scrolled into view.
     revealed_step: Option<usize>,
@@ -124,7 +130,7 @@ pub(super) fn render(context: &Context, ActiveLesson { controller, open }: Activ
     };
     let (state, answers, step) = (
         controller.state.borrow(),
-        load_answers(&version),
+        Answers::of_session(host),
         progress.current_step,
     );
     let dispatcher = controller.clone();
@@ -135,7 +141,11 @@ pub(super) fn render(context: &Context, ActiveLesson { controller, open }: Activ
         is_course_complete: state.saved_progress.is_course_complete(),
         guess: match &answers {
             Some(answers) => answers.choice(step),
-            None => GUESSES.with_borrow(|guesses| *guesses.get(&question_key(&lesson, step))?),
+            None => sessions::guess(host, step),
+        },
+        steps_done: match &answers {
+            Some(answers) => answers.steps_done(&lesson),
+            None => progress.steps_done.clone(),
         },
         needs_time: task::needs_time(host, &progress),
         seconds_past_expiry: task::seconds_past_expiry(host, &progress),
@@ -146,7 +156,7 @@ pub(super) fn render(context: &Context, ActiveLesson { controller, open }: Activ
         shows: state.autoplay.is_some(),
         is_editable: editor::editable_text(host).is_some(),
         homework: answers,
-        source: Some(version.source),
+        version,
         time: host.time_state(),
         act: AlwaysEqual(Callback::from(move |action| dispatcher.dispatch(action))),
     };
@@ -168,21 +178,54 @@ impl LessonController {
         Some((version, tracker.renumbered().unwrap_or(lesson), progress))
     }
 
-    /// Stores the completed steps and, for homework, locks the answers whose results can be seen.
+    fn keep_homework(
+        &self,
+        answers: &Answers,
+        version: &LessonVersion,
+        lesson: &Lesson,
+        progress: &Rc<Progress>,
+    ) {
+        if homework::is_untouched(answers, progress) {
+            return;
+        }
+        let host = &self.host;
+        let (session_id, period) = (host.session_id(), host.now().0 / KEEP_INTERVAL.0);
+        let now = Some((session_id, host.input_count(), period, progress.clone()));
+        let has_changed = std::mem::replace(&mut self.state.borrow_mut().kept, now.clone()) != now;
+        if has_changed && !homework::keep_session(host, answers, lesson, progress) {
+            let (host, version, step) = (host.clone(), version.clone(), progress.current_step);
+            // The host is notifying its subscribers, so the session can't be switched yet.
+            spawn_local(async move {
+                let lesson = opening::load_with_resources(&version, String::new).await;
+                if let (Ok(lesson), true) = (lesson, host.session_id() == session_id) {
+                    homework::refuse_last_command(&host, &lesson, &version, step);
+                }
+            });
+        }
+    }
+
+    /// Stores the completed steps. For homework, also keeps the session, and locks the answers whose results can
+    /// be seen.
     fn save_results(&self) {
         let Some((version, lesson, progress)) = self.open_lesson() else {
             return;
         };
-        let steps_done = progress
-            .steps_done
-            .iter()
-            .filter(|is_done| **is_done)
-            .count();
-        if let Some(mut answers) = load_answers(&version) {
-            homework::lock_revealed_answers(&mut answers, &lesson, &progress);
-            self.host
-                .read(|session| answers.keep_if_furthest(session, steps_done));
-        }
+        let steps_done = match Answers::of_session(&self.host) {
+            Some(mut answers) => {
+                self.keep_homework(&answers, &version, &lesson, &progress);
+                homework::lock_revealed_answers(&mut answers, &lesson, &progress);
+                answers
+                    .steps_done(&lesson)
+                    .iter()
+                    .take_while(|is_done| **is_done)
+                    .count()
+            }
+            None => progress
+                .steps_done
+                .iter()
+                .filter(|is_done| **is_done)
+                .count(),
+        };
         let saved = &mut self.state.borrow_mut().saved_progress;
         if let LessonSource::Course(name) = &version.source
             && let Some(summary) = library::summaries()
@@ -312,9 +355,4 @@ fn scroll_to_explanation() {
             browser::scroll_within_panel(selector);
         }
     }
-}
-
-/// Returns the key under which the answer to a step's question is stored.
-fn question_key(lesson: &Lesson, step: usize) -> String {
-    format!("{} {} {step}", lesson.name, lesson.edition())
 }

@@ -1,8 +1,10 @@
 //! Gets a lesson ready to be shown: fetches it, switches to its session, and opens its player.
 
-use super::{HINTS_REQUESTED, homework::load_answers};
+use std::rc::Rc;
+
+use super::{HINTS_REQUESTED, homework::adopt_restored_session, sessions::Pass};
 use crate::{
-    homework::{self, Answers, version::LessonVersion},
+    homework::{self, version::LessonVersion},
     i18n::FeatureStrings as _,
     presentation,
     screens::{
@@ -18,18 +20,35 @@ use ui_base::platform::{
     browser,
     route::{Param, Route, Screen},
 };
-use ui_host::host::{Host, Session};
+use ui_host::host::{Host, Session, SessionOrigin};
 
 /// Opens the player of the active session's lesson, if it has one.
 pub(in crate::screens) async fn prepare_active_lesson(host: &Host) -> Prepared {
     if let Some(version) = host.read(LessonVersion::of) {
-        library::load(&version).await.ok_or_else(load_failed)?;
+        let lesson = library::load(&version).await.ok_or_else(load_failed)?;
+        adopt_restored_session(host, &version, &lesson).await;
         open_player(host);
     }
     Ok(None)
 }
 
-fn open_player(host: &Host) {
+/// Returns a lesson with the programs and the snapshot that a new session needs. `invalid` returns the error
+/// for a custom lesson that doesn't parse.
+pub(super) async fn load_with_resources(
+    version: &LessonVersion,
+    invalid: impl Fn() -> String,
+) -> Result<Rc<Lesson>, String> {
+    let LessonSource::Own(text) = &version.source else {
+        return library::load(version).await.ok_or_else(load_failed);
+    };
+    let mut lesson = parse("lesson", text).map_err(|_| invalid())?;
+    match fetch_lesson_resources(&mut lesson).await {
+        true => Ok(Rc::new(lesson)),
+        false => Err(load_failed()),
+    }
+}
+
+pub(super) fn open_player(host: &Host) {
     let lesson = host
         .read(LessonVersion::of)
         .as_ref()
@@ -73,6 +92,7 @@ pub(in crate::screens) async fn prepare_lesson(
     }
     // An iframe has no history entry of its own, so its reload looks like a new link.
     if browser::is_in_iframe()
+        && host.origin() != SessionOrigin::Homework
         && host.read(Session::lesson) == Some(LessonSource::Course(name.clone()))
     {
         return prepare_active_lesson(host).await;
@@ -88,16 +108,10 @@ pub(in crate::screens) async fn prepare_lesson(
 /// Fetches a lesson and switches to its session, at the start of `step` if given. Otherwise, a
 /// lesson that the user started earlier resumes where they left off.
 async fn open_lesson(host: &Host, name: String, step: Option<usize>) -> Prepared {
-    let source = LessonSource::Course(name.clone());
-    let homework =
-        LessonVersion::begun_as_homework(&source).filter(|version| load_answers(version).is_some());
-    let is_homework = homework.is_some();
-    let version = homework.unwrap_or_else(|| LessonVersion::current(source));
+    let version = LessonVersion::current(LessonSource::Course(name.clone()));
     let lesson = library::load(&version).await.ok_or_else(load_failed)?;
-    // Opening homework at a later step would do the earlier steps for the student.
-    let step = step.filter(|_| !is_homework);
-    // Step numbers and answers refer to one edition, but practice resumes in any.
-    let needs_same_edition = is_homework || step.is_some();
+    // Step numbers refer to one edition, but practice resumes in any.
+    let needs_same_edition = step.is_some();
     let is_at_step = |session: &Session| {
         session.lesson().as_ref() == Some(&version.source)
             && (!needs_same_edition || session.lesson_edition() == version.edition)
@@ -107,50 +121,17 @@ async fn open_lesson(host: &Host, name: String, step: Option<usize>) -> Prepared
             })
     };
     let saved = library::summary(&name)
-        .filter(|_| !is_homework)
         .map(|summary| SavedProgress::load().completed_steps(&summary) % summary.steps);
     let first_step = step.or(saved).unwrap_or(0);
     precompile_programs(&lesson, first_step, 0).await;
     switch_session(host, is_at_step, || {
         play::open_at_step(&lesson, first_step).ok()
     });
+    Pass::current(host, &lesson);
     match step {
         Some(step) => show_step(host, &lesson, step),
         None => open_player(host),
     }
-    Ok(None)
-}
-
-/// Opens the lesson that the URL assigns, or resumes it if the student has begun.
-pub(in crate::screens) async fn prepare_homework(host: &Host) -> Prepared {
-    let broken_link = || words().teaching().broken_assignment.to_owned();
-    let hides_answers = homework::url_hides_answers();
-    let source = homework::assignment_in_url()
-        .await
-        .ok_or_else(broken_link)?;
-    let version =
-        LessonVersion::begun_as_homework(&source).unwrap_or_else(|| LessonVersion::current(source));
-    let new_session = match &version.source {
-        LessonSource::Course(_) => {
-            play::open(&*library::load(&version).await.ok_or_else(load_failed)?)
-        }
-        LessonSource::Own(text) => {
-            let mut lesson = parse("lesson", text).map_err(|_| broken_link())?;
-            if !fetch_lesson_resources(&mut lesson).await {
-                return Err(load_failed());
-            }
-            play::open_custom_at_step(&lesson, text, 0)
-        }
-    };
-    let new_session = new_session.map_err(|_| broken_link())?;
-    // Earlier practice in this lesson has no recorded answers, so it is not resumed.
-    let has_begun = Answers::load(&version).is_some();
-    let is_resumable =
-        |session: &Session| has_begun && LessonVersion::of(session).as_ref() == Some(&version);
-    switch_session(host, is_resumable, || Some(new_session));
-    Answers::begin(&version);
-    Answers::hide_right_answers(&version, hides_answers);
-    open_player(host);
     Ok(None)
 }
 
@@ -161,10 +142,8 @@ pub(in crate::screens) async fn prepare_linked_lesson(host: &Host) -> Prepared {
         return Ok(None);
     };
     let text = text.map_err(|()| broken_link())?;
-    let mut lesson = parse("lesson", &text).map_err(|_| broken_link())?;
-    if !fetch_lesson_resources(&mut lesson).await {
-        return Err(load_failed());
-    }
+    let version = LessonVersion::current(LessonSource::Own(text.clone()));
+    let lesson = load_with_resources(&version, broken_link).await?;
     let new_session = play::open_custom_at_step(&lesson, &text, 0).map_err(|_| broken_link())?;
     let source = Some(LessonSource::Own(text));
     switch_session(
@@ -172,6 +151,7 @@ pub(in crate::screens) async fn prepare_linked_lesson(host: &Host) -> Prepared {
         |session| session.lesson() == source,
         || Some(new_session),
     );
+    Pass::current(host, &lesson);
     open_player(host);
     Ok(None)
 }

@@ -91,7 +91,7 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
                 if let Some(shown) = lesson.figure.as_ref().filter(|_| lesson.is_rule_disabled() || (is_last && is_finished)) {
                     { figure::render_raft_rule_box(props, lesson, shown) }
                 }
-                if is_last && is_finished { { render_lesson_end(props, lesson) } }
+                if is_last && is_finished && (props.homework.is_none() || !props.steps_done.contains(&false)) { { render_lesson_end(props, lesson) } }
             </div>
             <Announcement key="aloud" text={strip_markup(&announcement.collect::<Vec<_>>().join(" "))} />
             { foot.render() }
@@ -119,7 +119,7 @@ fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
             &strip_markup((strings.labels.text)(&step.title)),
         );
         html! {
-            <li data-testid={format!("step-{}", index + 1)} data-state={props.seen.step_state_name(index)}
+            <li data-testid={format!("step-{}", index + 1)} data-state={props.step_state_name(index)}
                 aria-current={(index == current_step).then_some("step")}>
                 <button type="button" aria-label={name.clone()} title={name} disabled={!props.can_go_to_step(index)} onclick={props.on_click(LessonAction::GoToStep(index))}>
                     <i class={classes!("progress__step", (index == current_step).then_some("progress__step--reached"))} />

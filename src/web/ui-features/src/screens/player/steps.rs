@@ -5,10 +5,11 @@ use wasm_bindgen_futures::spawn_local;
 use super::{
     Focus,
     actions::{AutoplayPhase, LessonAction, LessonController},
-    opening,
+    homework, opening,
+    sessions::{self, Pass},
 };
 use crate::{
-    homework::version::LessonVersion,
+    homework::{part_of, version::LessonVersion},
     screens::{library, navigation},
 };
 use lesson::{Lesson, current_edition};
@@ -32,8 +33,9 @@ impl LessonController {
                 edition: shown.edition(),
             };
             match library::load(&version).await {
-                Some(lesson) => controller.open_new_session_at_step(
+                Some(lesson) => controller.start_new_pass(
                     &lesson,
+                    &version.source,
                     current_step.min(lesson.steps.len().saturating_sub(1)),
                 ),
                 None => controller
@@ -76,39 +78,73 @@ impl LessonController {
         self.state.borrow_mut().autoplay = Some((current_step, AutoplayPhase::Ready));
     }
 
-    /// Shows the step at `index`, with the cluster in the state that this step starts from. When
-    /// going back, the user's later actions are kept on a separate branch. When going forward, the
-    /// skipped steps are played in a new session.
+    /// Shows the step at `index`. A task is shown as the user left it. A guided step is shown with the cluster in
+    /// the state that it starts from. When going back, the user's later actions are kept on a separate branch. When
+    /// going forward, the skipped steps are played in a new session.
     pub(super) fn go_to_step(&self, index: usize) {
-        let Some((lesson, current)) = self.current_lesson_and_step() else {
+        let (host, version) = (&self.host, self.host.read(LessonVersion::of));
+        let (Some((lesson, current)), Some(version)) = (self.current_lesson_and_step(), version)
+        else {
             return;
         };
-        if self.resume_attempt(&lesson, index) {
-            if index != current {
-                self.show_step(&lesson, index);
-            }
-            return;
+        let (is_task, pass) = (
+            lesson.steps[index].task.is_some(),
+            Pass::current(host, &lesson),
+        );
+        // Homework's guided steps are done in order, because a jump would play the earlier ones for the student.
+        let is_finished = self.state.borrow().progress.latest().is_finished();
+        let is_next = is_finished && index == current + 1;
+        let done = pass
+            .homework
+            .as_ref()
+            .filter(|_| !is_task && !is_next)
+            .map(|answers| answers.steps_done(&lesson));
+        let index = done
+            .and_then(|done| done[..index].iter().position(|is_done| !is_done))
+            .unwrap_or(index);
+        let is_in_part = match is_task {
+            true => host.read(|session| play::task_status(session, &lesson.steps[index]).is_some()),
+            false => sessions::active_part(host, &lesson) == 0,
+        };
+        if is_in_part {
+            return match is_task {
+                true if index != current => self.show_step(&lesson, index),
+                true if !is_finished => {}
+                _ => self.go_to_start_of_step(&lesson, index),
+            };
         }
-        match self
-            .host
-            .with_player(|player, session| player.go_to_step(session, index))
-        {
-            Some(true) => self.show_step(&lesson, index),
-            _ => self.open_new_session_at_step(&lesson, index),
+        let is_kept = (pass.homework.as_ref())
+            .is_some_and(|answers| answers.script(part_of(&lesson, index)).is_some());
+        if pass.resume(host, &lesson, index) {
+            self.enter_part(&lesson, index);
+        } else if is_kept {
+            let controller = self.clone();
+            spawn_local(async move {
+                match homework::open_part(&controller.host, &pass, &lesson, &version, index).await {
+                    Ok(()) => controller.enter_part(&lesson, index),
+                    Err(message) => controller.host.set_screen_error(Some(message)),
+                }
+                controller.redraw.force_update();
+            });
+        } else {
+            self.open_new_session_at_step(&lesson, index);
         }
     }
 
-    /// Returns to an unfinished attempt at the task `step`, which the user left to reread an earlier step.
-    fn resume_attempt(&self, lesson: &Lesson, step: usize) -> bool {
-        let (host, version) = (&self.host, self.host.read(LessonVersion::of));
-        let status = |session: &Session| play::task_status(session, &lesson.steps[step]);
-        let is_attempt = |session: &Session| {
-            LessonVersion::of(session) == version
-                && status(session).is_some_and(|status| status.has_moves && !status.is_solved())
-        };
-        match host.read(status) {
-            Some(status) => !status.is_solved(),
-            None => lesson.steps[step].task.is_some() && host.switch_session(is_attempt, || None),
+    /// Shows a step after a switch to the session of its part.
+    fn enter_part(&self, lesson: &Lesson, step: usize) {
+        self.host.ensure_step_player(lesson);
+        match lesson.steps[step].task {
+            Some(_) => self.show_step(lesson, step),
+            None => self.go_to_start_of_step(lesson, step),
+        }
+    }
+
+    fn go_to_start_of_step(&self, lesson: &Lesson, step: usize) {
+        let host = &self.host;
+        match host.with_player(|player, session| player.go_to_step(session, step)) {
+            Some(true) => self.show_step(lesson, step),
+            _ => self.open_new_session_at_step(lesson, step),
         }
     }
 
@@ -168,21 +204,27 @@ impl LessonController {
             }) if edition != current_edition(&name) => {
                 navigation::open(&self.host, Screen::lesson(&name, Some(0)));
             }
-            _ => self.restart_at_step(0),
+            Some(version) => {
+                if let Some(lesson) = library::cached(&version) {
+                    self.start_new_pass(&lesson, &version.source, 0);
+                }
+            }
+            None => {}
         }
     }
 
-    /// Opens a new session for `lesson` at the start of `step`. The current session is set aside.
+    /// Opens a lesson for practice, without the answers and the tasks' sessions so far.
+    fn start_new_pass(&self, lesson: &Lesson, source: &LessonSource, step: usize) {
+        self.host
+            .switch_session(|_| false, || sessions::new_session(lesson, source, step));
+        self.show_step(lesson, step);
+    }
+
+    /// Continues in a new session at the start of `step`. The current session is set aside.
     fn open_new_session_at_step(&self, lesson: &Lesson, step: usize) {
-        let custom_text = match self.host.read(Session::lesson) {
-            Some(LessonSource::Own(text)) => Some(text),
-            _ => None,
-        };
-        let open = || match custom_text {
-            Some(text) => play::open_custom_at_step(lesson, &text, step),
-            None => play::open_at_step(lesson, step),
-        };
-        self.host.switch_session(|_| false, || open().ok());
+        let (host, source) = (&self.host, self.host.read(Session::lesson));
+        let session = source.and_then(|source| sessions::new_session(lesson, &source, step));
+        Pass::current(host, lesson).continue_in(host, lesson, session);
         self.show_step(lesson, step);
     }
 

@@ -248,11 +248,22 @@ fn render_main_button(
             (words.course().undo, Glyph::Replay, LessonAction::UndoMove)
         }
         _ if shows_solution => (words.player().resume, Glyph::Play, LessonAction::Continue),
+        _ if help.is_none()
+            && props.homework.is_some()
+            && progress.current_step + 1 < props.lesson.steps.len() =>
+        {
+            (
+                words.teaching().skip_task,
+                Glyph::Right,
+                LessonAction::GoToStep(progress.current_step + 1),
+            )
+        }
         _ => (help.as_deref()?, Glyph::Hint, LessonAction::ShowHint),
     };
     let purpose = match action {
         LessonAction::SkipAhead => Purpose::Skip,
         LessonAction::ShowHint => Purpose::Help,
+        LessonAction::GoToStep(step) if step != progress.current_step => Purpose::AdvanceEarly,
         _ => Purpose::Advance,
     };
     let press = props.callback(action);

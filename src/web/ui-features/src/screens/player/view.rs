@@ -11,15 +11,16 @@ use yew::prelude::*;
 use super::{actions::LessonAction, question::answer_feedback, step::render_step_player};
 use crate::{
     guide,
-    homework::{Answers, AssignButton, Assignment, HomeworkBar},
+    homework::{Answers, AssignButton, Assignment, HomeworkBar, version::LessonVersion},
     i18n::FeatureStrings as _,
     screens::{
         frame::{Context, PageTitle, render_announcement},
+        library,
         pictures::Pictures,
     },
 };
 use lesson::{Lesson, LessonSummary, base_lesson_name, current_edition};
-use session::play::{self, LessonSource, Progress};
+use session::play::{self, Progress};
 use ui_base::{
     components::{Button, Size},
     drawing::{memo::AlwaysEqual, prose::strip_markup},
@@ -38,6 +39,8 @@ pub(super) struct Props {
     pub lesson: Rc<Lesson>,
     /// The user's progress through the lesson.
     pub seen: Rc<Progress>,
+    /// Whether each step is done. In homework, that includes the work in other sessions.
+    pub steps_done: Vec<bool>,
     /// The step most recently completed since this session became the current one.
     pub last_completed_step: Option<usize>,
     /// The index of the answer that the user chose for the current step's question.
@@ -50,7 +53,7 @@ pub(super) struct Props {
     pub is_editable: bool,
     /// The student's answers, if the open lesson is homework.
     pub homework: Option<Answers>,
-    pub source: Option<LessonSource>,
+    pub version: LessonVersion,
     pub time: TimeState,
     /// Whether the task cannot go on until time has passed.
     pub needs_time: bool,
@@ -108,9 +111,11 @@ impl Props {
     }
 
     pub(super) fn hides_right_answers(&self) -> bool {
-        self.homework
-            .as_ref()
-            .is_some_and(Answers::hides_right_answers)
+        self.lesson.hides_answers
+            || self
+                .homework
+                .as_ref()
+                .is_some_and(Answers::hides_right_answers)
     }
 
     /// Returns what a finished step explains. Only the simulation may give away an answer that is hidden.
@@ -139,21 +144,29 @@ impl Props {
             .unwrap_or(0..=last)
     }
 
-    /// Whether the user may go to a step. Homework is done in order, because a jump would play the
-    /// earlier steps for the student.
+    /// Whether the user may go to a step. Homework's guided steps are done in order, because a jump would play
+    /// the earlier ones for the student. A task has its own cluster.
     pub(super) fn can_go_to_step(&self, step: usize) -> bool {
-        self.homework
-            .as_ref()
-            .is_none_or(|answers| step <= answers.most_steps_done())
-            || self.seen.steps_done.iter().take(step).all(|done| *done)
+        self.homework.is_none()
+            || step >= self.lesson.guided_steps().len()
+            || self.steps_done.iter().take(step).all(|done| *done)
+    }
+
+    /// Returns the value of a step's `data-state` attribute: `done`, `current` or `later`.
+    pub(super) fn step_state_name(&self, step: usize) -> &'static str {
+        match self.steps_done.get(step) {
+            Some(true) => "done",
+            _ if step == self.seen.current_step => "current",
+            _ => "later",
+        }
     }
 
     /// Renders the student's bar if the open lesson is homework.
     pub(super) fn render_homework_bar(&self) -> Option<Html> {
-        let lesson = self.homework.as_ref().map(|_| self.lesson.clone())?;
+        let (answers, lesson) = (self.homework.clone()?, library::cached(&self.version)?);
         let on_discard = self.on_click(LessonAction::RestartLesson);
         Some(
-            html! { <HomeworkBar key="homework" words={self.words} host={self.host.clone()} {lesson} {on_discard} /> },
+            html! { <HomeworkBar key="homework" words={self.words} host={self.host.clone()} {lesson} {answers} {on_discard} /> },
         )
     }
 
@@ -182,7 +195,10 @@ impl Props {
 
     /// Renders the teacher's button, unless the open lesson is already homework.
     pub(super) fn render_assign_button(&self) -> Option<Html> {
-        let source = self.source.clone().filter(|_| self.homework.is_none())?;
+        let source = self
+            .homework
+            .is_none()
+            .then(|| self.version.source.clone())?;
         Some(
             html! { <AssignButton words={self.words} assignment={Assignment::Lesson(source, self.lesson.clone())} /> },
         )
@@ -251,7 +267,7 @@ fn progress_announcement(props: &Props) -> String {
         let right = right.map(|right| strip_markup((strings.labels.text)(&right.text)));
         parts.push(format!("{verdict}{}", right.unwrap_or_default()));
     }
-    if props.seen.steps_done.iter().all(|done| *done) {
+    if props.steps_done.iter().all(|done| *done) {
         parts.push(strings.complete.to_owned());
     }
     let parts = parts.iter().map(|part| part.trim_end_matches(['.', '。']));

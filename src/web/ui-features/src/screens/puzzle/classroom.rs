@@ -12,11 +12,14 @@ use super::{
     state::{PuzzleAction, View},
 };
 use crate::{
-    homework::{Answers, HomeworkBar, version::LessonVersion},
+    homework::{Answers, HomeworkBar, version::LessonVersion, with_assignment_id},
     presentation::{self, Direction},
     screens::lecture,
 };
-use session::play::{LessonSource, puzzle::Game};
+use session::{
+    homework::AssignmentId,
+    play::{LessonSource, puzzle::Game},
+};
 use ui_base::platform::route::{Param, Route, Screen};
 use ui_host::host::{GuideControls, StableHost};
 
@@ -24,7 +27,7 @@ use ui_host::host::{GuideControls, StableHost};
 pub(super) enum Purpose {
     Practice,
     Presentation,
-    Homework,
+    Homework(Option<AssignmentId>),
 }
 
 fn version_of(game: &Game) -> LessonVersion {
@@ -37,7 +40,11 @@ impl Purpose {
     pub(super) fn current(name: &str) -> Self {
         let route = Route::current();
         if route.has(Param::Assigned) && route.screen() == Screen::Puzzle(name.to_owned()) {
-            Self::Homework
+            Self::Homework(
+                route
+                    .get(Param::Assigned)
+                    .and_then(|id| AssignmentId::parse(&id)),
+            )
         } else if presentation::is_on() {
             Self::Presentation
         } else {
@@ -46,7 +53,12 @@ impl Purpose {
     }
 
     pub(super) fn record_name(self, game: &Game) -> String {
-        ["", "presented.", "homework."][self as usize].to_owned() + &game.lesson().name
+        let name = &game.lesson().name;
+        match self {
+            Self::Practice => name.clone(),
+            Self::Presentation => format!("presented.{name}"),
+            Self::Homework(id) => format!("homework.{}", with_assignment_id(name, id)),
+        }
     }
 
     /// Returns the record to start with. A lecture and a new attempt at homework start afresh.
@@ -55,11 +67,13 @@ impl Purpose {
             self.record_name(game),
             lecture::take_arrival().filter(|_| self == Self::Presentation),
         );
-        let is_new_attempt = self == Self::Homework && Answers::load(&version_of(game)).is_none();
-        if is_new_attempt {
-            Answers::begin(&version_of(game));
+        if let Self::Homework(id) = self
+            && Answers::load(&version_of(game), id).is_none()
+        {
+            Answers::begin(&version_of(game), id);
+            Record::clear(&name);
         }
-        if is_new_attempt || arrival.is_some() {
+        if arrival.is_some() {
             Record::clear(&name);
         }
         if arrival == Some(Direction::Backward) {
@@ -122,21 +136,19 @@ impl LevelScreen<'_> {
                 ..GuideControls::default()
             }
             .render(self.app),
-            Purpose::Homework => {
-                let is_solved = !record.attack.is_empty();
-                let puzzle = (
-                    version_of(&self.game),
-                    if is_solved {
-                        &record.attack
-                    } else {
-                        &record.board
-                    }
-                    .clone(),
-                    is_solved,
-                );
+            Purpose::Homework(id) => {
+                let Some(answers) = Answers::load(&version_of(&self.game), id) else {
+                    return Html::default();
+                };
+                let moves = if record.attack.is_empty() {
+                    &record.board
+                } else {
+                    &record.attack
+                };
                 html! {
-                    <HomeworkBar words={self.words} host={StableHost(self.app.clone())} lesson={Rc::new((**self.game.lesson()).clone())} {puzzle} puzzle_hints={record.hints}
-                        on_discard={self.on_click(PuzzleAction::Reopen)} />
+                    <HomeworkBar words={self.words} host={StableHost(self.app.clone())} lesson={Rc::new((**self.game.lesson()).clone())}
+                        {answers} puzzle_moves={moves.clone()} puzzle_hints={record.hints}
+                        on_discard={self.on_click(PuzzleAction::Reopen(self.purpose))} />
                 }
             }
         }

@@ -152,7 +152,7 @@ impl LevelScreen<'_> {
                 self.can_move,
                 PuzzleAction::Hint,
             )),
-            View::Board if self.purpose != Purpose::Homework => Some(button(
+            View::Board if !matches!(self.purpose, Purpose::Homework(_)) => Some(button(
                 course.show_solution,
                 true,
                 PuzzleAction::ShowSolution,

@@ -5,12 +5,13 @@ use yew::prelude::*;
 
 pub(super) use crate::screens::navigation::render_link;
 use crate::{
-    homework::{Assignment, Secrecy},
+    homework::Assignment,
     i18n::FeatureStrings as _,
+    puzzle_url::{CUSTOM_FRAGMENT, custom_name, url_with_text},
     screens::open,
-    share_url::public_url,
 };
 use lesson::puzzle::{LEVELS, Move, Puzzle};
+use session::play::LessonSource;
 use ui_base::{
     components::Button,
     i18n::Strings,
@@ -21,9 +22,7 @@ use ui_base::{
     },
 };
 use ui_host::host::Host;
-use units::StateHash;
 
-const CUSTOM_FRAGMENT: &str = "#puzzle=";
 /// No move contains a tab.
 const MOVE_SEPARATOR: &str = "\t";
 
@@ -35,14 +34,6 @@ pub(crate) fn render_link_from_lesson(app: &Host, strings: &Strings, lesson: &st
         "puzzle-link",
         html! { { format!("{} →", strings.puzzle().try_puzzle) } },
     ))
-}
-
-/// The name depends on the text, so that an edited puzzle does not inherit a board.
-pub(crate) fn custom_name(text: &str) -> String {
-    format!(
-        "custom-{:08x}",
-        StateHash::new().bytes(text.as_bytes()).finish() >> 32
-    )
 }
 
 pub(crate) fn open_custom(app: &Host, text: &str) {
@@ -100,37 +91,13 @@ pub(super) fn share_url(name: &str, attached: Option<(Param, &str)>) -> String {
     url_with_text(&route, custom_text(name).as_deref())
 }
 
-fn url_with_text(route: &Route, text: Option<&str>) -> String {
-    let fragment =
-        text.map(|text| format!("{CUSTOM_FRAGMENT}{}", js_sys::encode_uri_component(text)));
-    public_url(route).unwrap_or_else(|| route.url()) + &fragment.unwrap_or_default()
-}
-
 pub(super) fn assignment(name: &str) -> Assignment {
-    custom_text(name).map_or_else(
-        || Assignment::Puzzle(assignment_url(name, None), Secrecy::Public),
-        |text| custom_assignment(&text),
-    )
-}
-
-fn assignment_url(name: &str, text: Option<&str>) -> String {
-    let route = Route::default()
-        .with(Param::Puzzle, name)
-        .with(Param::Assigned, "1");
-    url_with_text(&route, text)
+    let built_in = || LessonSource::Course(name.to_owned());
+    Assignment::Puzzle(custom_text(name).map_or_else(built_in, LessonSource::Own))
 }
 
 pub(crate) fn custom_assignment(text: &str) -> Assignment {
-    let stripped = session::play::puzzle::puzzle_without_solution(text);
-    let secrecy = if stripped == text {
-        Secrecy::WithSolution
-    } else {
-        Secrecy::WithoutSolution
-    };
-    Assignment::Puzzle(
-        assignment_url(&custom_name(&stripped), Some(&stripped)),
-        secrecy,
-    )
+    Assignment::Puzzle(LessonSource::Own(text.to_owned()))
 }
 
 #[derive(PartialEq, Properties)]

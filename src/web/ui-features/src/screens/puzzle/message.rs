@@ -251,7 +251,7 @@ impl LevelScreen<'_> {
     }
 
     fn next_link(&self) -> Action {
-        if self.purpose == Purpose::Homework {
+        if matches!(self.purpose, Purpose::Homework(_)) {
             return Action {
                 label: self.words.teaching().hand_in.to_owned(),
                 target: Target::Dialog(HAND_IN_DIALOG_ID),

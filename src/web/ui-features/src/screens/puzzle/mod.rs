@@ -26,12 +26,13 @@ use yew::prelude::*;
 
 use super::PageTitle;
 use crate::i18n::FeatureStrings as _;
+pub(crate) use crate::puzzle_url::custom_name;
 use lesson::{
     Lesson,
     puzzle::{Chapter, LEVELS, level_text},
 };
 pub(crate) use links::{
-    CopyButton, custom_assignment, custom_link, custom_name, open_custom, render_link_from_lesson,
+    CopyButton, custom_assignment, custom_link, open_custom, render_link_from_lesson,
 };
 pub(crate) use record::{export_progress, import_progress, reset_progress};
 use session::play::puzzle::{Game, Variant};
@@ -165,8 +166,8 @@ pub fn Puzzles(Props { pane, name }: &Props) -> Html {
         Some(Content::Level(levels, game)) => {
             let purpose = classroom::Purpose::current(name);
             let key = format!(
-                "{name} {} {}",
-                purpose as u8,
+                "{} {}",
+                purpose.record_name(&game),
                 super::lecture::Place::current().map_or(0, |place| place.index)
             );
             html! { <level::Level {key} {purpose} {app} {words} {levels} start={game} /> }

@@ -18,7 +18,7 @@ pub(super) enum PuzzleAction {
     /// Keeps only this many moves.
     Rewind(usize),
     /// Loads the record again, after homework was discarded.
-    Reopen,
+    Reopen(Purpose),
     Hint,
     HideHint,
     ShowSolution,
@@ -200,9 +200,9 @@ impl LevelState {
             }
             PuzzleAction::Reset => self.change_game(self.game().rewound(0)),
             PuzzleAction::Rewind(moves) => self.change_game(self.game().rewound(moves)),
-            PuzzleAction::Reopen => {
+            PuzzleAction::Reopen(purpose) => {
                 let start = self.board.rewound(0);
-                *self = Self::new(&start, Purpose::Homework.open_record(&start), None);
+                *self = Self::new(&start, purpose.open_record(&start), None);
             }
             PuzzleAction::HideHint => self.record.hints = self.record.hints.saturating_sub(1),
             PuzzleAction::Remove(index) => {

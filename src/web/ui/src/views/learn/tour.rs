@@ -28,7 +28,7 @@ use ui_base::{
 use ui_cluster::{cluster::LessonOptions, i18n::ClusterStrings as _};
 use ui_features::{
     guide::{self, Foot, MainButton, Purpose, Top, render_tool, render_up_next},
-    homework::{Answers, HomeworkBar, version::LessonVersion},
+    homework::{Answers, HomeworkBar},
     i18n::FeatureStrings as _,
     screens::detour_note,
     tab,
@@ -304,9 +304,9 @@ impl Tour<'_> {
 
     /// Renders the student's bar if this is a custom lesson that was assigned as homework.
     pub(super) fn render_homework_bar(&self) -> Option<Html> {
-        Answers::load(&self.pane.host.read(LessonVersion::of)?)?;
+        let answers = Answers::of_session(&self.pane.host)?;
         Some(html! {
-            <HomeworkBar words={self.pane.words} host={StableHost(self.pane.host.clone())}
+            <HomeworkBar words={self.pane.words} host={StableHost(self.pane.host.clone())} {answers}
                 lesson={Rc::new((*self.lesson).clone())} on_discard={self.player_callback(Player::restart).reform(drop)} />
         })
     }

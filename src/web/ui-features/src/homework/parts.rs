@@ -1,0 +1,149 @@
+//! The sessions of a student's attempt. A lesson's guided steps are one *part*, and each task is another. The
+//! attempt keeps the script of each part's best session, so going back or trying again costs no points.
+//!
+//! A part is named by the index of its first step. The key `.parts` has a `PART:STEPS` word for each part,
+//! with the number of its steps that are done, and `.part.PART` has its script.
+
+use super::Answers;
+use lesson::Lesson;
+use session::{
+    Session,
+    homework::{Grade, is_within_size_limit, script_to_hand_in},
+};
+
+const PARTS: &str = ".parts";
+
+/// The value of [`PARTS`] until the student does something.
+pub(super) const NO_PARTS: &str = "0:0";
+
+/// Release 0.1.0 kept only one session, the one with the most steps done, and that number.
+const SINGLE_SESSION: &str = ".session";
+const SINGLE_SESSION_STEPS: &str = ".steps";
+
+/// The session can't be handed in, because it is too long.
+pub(crate) struct OverLimit;
+
+/// Returns the part that a step belongs to.
+pub(crate) fn part_of(lesson: &Lesson, step: usize) -> usize {
+    if step < lesson.guided_steps().len() {
+        0
+    } else {
+        step
+    }
+}
+
+fn script_suffix(part: usize) -> String {
+    format!(".part.{part}")
+}
+
+impl Answers {
+    /// Returns each part that has been begun and the number of its steps that are done, in order.
+    fn parts(&self) -> Vec<(usize, usize)> {
+        let parse = |word: &str| {
+            let (part, done) = word.split_once(':')?;
+            part.parse().ok().zip(done.parse().ok())
+        };
+        self.text(PARTS).split(' ').filter_map(parse).collect()
+    }
+
+    pub(super) fn begin_parts(&self) {
+        // An attempt without this key is from release 0.1.0.
+        self.set(PARTS, NO_PARTS);
+    }
+
+    pub(super) fn part_suffixes(&self) -> Vec<String> {
+        let scripts = self
+            .parts()
+            .into_iter()
+            .map(|(part, _)| script_suffix(part));
+        let others = [PARTS, SINGLE_SESSION, SINGLE_SESSION_STEPS].map(str::to_owned);
+        scripts.chain(others).collect()
+    }
+
+    fn count_done(&self, part: usize) -> usize {
+        let found = self.parts().into_iter().find(|(other, _)| *other == part);
+        found.map_or(0, |(_, done)| done)
+    }
+
+    fn set_count_done(&self, part: usize, done: usize) {
+        let mut parts = self.parts();
+        parts.retain(|(other, _)| *other != part);
+        parts.insert(
+            parts.partition_point(|(other, _)| *other < part),
+            (part, done),
+        );
+        let words = parts.iter().map(|(part, done)| format!("{part}:{done}"));
+        self.set(PARTS, &Vec::from_iter(words).join(" "));
+    }
+
+    /// Returns whether each step is done in the sessions that are kept.
+    pub(crate) fn steps_done(&self, lesson: &Lesson) -> Vec<bool> {
+        let mut done = vec![false; lesson.steps.len()];
+        for (part, count) in self.parts() {
+            done.iter_mut()
+                .skip(part)
+                .take(count)
+                .for_each(|is_done| *is_done = true);
+        }
+        done
+    }
+
+    /// Keeps a part's session, in which `done` of its steps are done, unless one with more is kept.
+    pub(crate) fn keep(
+        &self,
+        part: usize,
+        done: usize,
+        session: &Session,
+    ) -> Result<(), OverLimit> {
+        let script = script_to_hand_in(session).ok_or(OverLimit)?;
+        let mut scripts = self.scripts_except(Some(part));
+        scripts.push(script.clone());
+        if !is_within_size_limit(&scripts) {
+            return Err(OverLimit);
+        }
+        if done >= self.count_done(part) {
+            self.set(&script_suffix(part), &script);
+            self.set_count_done(part, done);
+        }
+        Ok(())
+    }
+
+    pub(crate) fn script(&self, part: usize) -> Option<String> {
+        Some(self.text(&script_suffix(part))).filter(|script| !script.is_empty())
+    }
+
+    /// Returns the scripts to hand in.
+    pub(super) fn scripts(&self) -> Vec<String> {
+        self.scripts_except(None)
+    }
+
+    fn scripts_except(&self, left_out: Option<usize>) -> Vec<String> {
+        let parts = self
+            .parts()
+            .into_iter()
+            .filter(|(part, _)| Some(*part) != left_out);
+        let scripts = parts.filter_map(|(part, _)| self.script(part));
+        self.single_script().into_iter().chain(scripts).collect()
+    }
+
+    /// Whether the attempt is from release 0.1.0, and has not been opened since.
+    pub(crate) fn needs_upgrade(&self) -> bool {
+        self.text(PARTS).is_empty()
+    }
+
+    /// Returns the session that release 0.1.0 kept. It is handed in with the parts.
+    pub(crate) fn single_script(&self) -> Option<String> {
+        Some(self.text(SINGLE_SESSION)).filter(|script| !script.is_empty())
+    }
+
+    /// Marks the steps that are done in the replayed [`Self::single_script`].
+    pub(crate) fn upgrade(&self, lesson: &Lesson, single: Option<&Session>) {
+        self.begin_parts();
+        let grade = single.and_then(|session| Grade::of(std::slice::from_ref(session), lesson));
+        let steps_done = grade.unwrap_or_default().steps_done.into_iter();
+        for (step, _) in steps_done.enumerate().filter(|(_, is_done)| *is_done) {
+            let part = part_of(lesson, step);
+            self.set_count_done(part, self.count_done(part) + 1);
+        }
+    }
+}
