@@ -63,6 +63,7 @@ fn run_program(file: &str, arguments: &[String]) -> Result<i32> {
     let arguments: String = arguments.iter().map(|word| quoted(word)).collect();
     let line = format!("go run{}{arguments}", quoted(&path));
     let mut session = Session::with_ready_cluster(Config::tutorial());
+    session.keep_running_past_limits();
     session.apply_input(Input::File { path, bytes })?;
     let ticket = session.exec(FIRST_SHELL, &line, None)?;
     let (mut out, mut err) = (0, 0);

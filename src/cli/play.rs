@@ -22,7 +22,7 @@ pub(super) struct Args {
 pub(super) fn run(Args { script }: &Args) -> ExitCode {
     let play = |text: String| {
         if let Ok(playback) = Playback::new(&text) {
-            text::warn_if_release_is_missing(script, &playback);
+            text::warn_about_script(script, &playback);
         }
         search::play(&text).map_err(anyhow::Error::msg)
     };

@@ -55,6 +55,7 @@ pub(super) fn run(args: &Args) -> ExitCode {
 /// command.
 fn run_commands(directory: &Path) -> Result<i32> {
     let mut session = Session::with_ready_cluster(Config::default_node());
+    session.keep_running_past_limits();
     let mut loaded = Vec::new();
     load(&mut session, directory, directory, &mut loaded)?;
     let script = text::read_limited(io::stdin(), text::MAX_TEXT_BYTES).context("standard input")?;

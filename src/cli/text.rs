@@ -78,12 +78,18 @@ pub(super) fn replay_script(path: &str, text: &str) -> Result<Session> {
             Err(error) => bail!("{}: {error}", path.display()),
         }
     }
-    warn_if_release_is_missing(path, &playback);
+    warn_about_script(path, &playback);
     while !playback.play_next_events(u64::MAX)? {}
     Ok(playback.into_session())
 }
 
-pub(super) fn warn_if_release_is_missing(path: &str, playback: &Playback) {
+pub(super) fn warn_about_script(path: &str, playback: &Playback) {
+    if let Some(line) = playback.unfinished_at() {
+        super::output::errln!(
+            "{path}: warning: the script has no end line, so it may have been cut off at line {line}. \
+             If it is complete, add a last line such as: end +1000"
+        );
+    }
     if playback.lacks_release() {
         super::output::errln!(
             "{path}: note: the script names no release, so it gets etcd 3.5 with some early bugs of \

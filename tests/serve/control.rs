@@ -102,21 +102,20 @@ fn fast_and_etcd_flags_become_cluster_settings() {
 }
 
 #[tokio::test]
-async fn recording_is_cut_when_it_grows_too_large_and_the_cluster_goes_on() {
+async fn full_recording_keeps_its_beginning_and_the_cluster_goes_on() {
     let server = TestServer::start_with_flags(&["--headless", "--fast"]);
     let member = server.connect(0).await;
     // The session records these requests, although the member rejects them.
     for _ in 0..70 {
         assert!(put_revision(&member, 2_000_000).await.is_err());
     }
-    let (status, reason) = server.recording();
-    assert!(
-        status.contains("503") && reason.contains("outgrown its recording"),
-        "{status}"
-    );
+    let (status, script) = server.recording();
+    assert!(status.contains("200"), "{status}");
+    assert!(script.contains("\nend ") && script.ends_with("the rest of the session.\n"));
+    assert!(script.contains("outside 1 call") && script.len() <= 128 << 20);
     assert_eq!(put_revision(&member, 1).await, Ok(2));
     server.run_command("sim reset");
-    assert!(server.recording().0.contains("200"));
+    assert!(!server.recording().1.contains("was full"));
 }
 
 #[test]

@@ -51,6 +51,7 @@ fn new_session(mut config: sim::Settings) -> Session {
     let mut session = ready_session(config);
     // Virtual time follows the wall clock here, so the session is not expected to rewind.
     session.prefer_memory_over_seek_speed();
+    session.keep_running_past_limits();
     session
 }
 
@@ -154,7 +155,8 @@ impl Engine {
         let Some(request) = self.pending.register(request) else {
             return;
         };
-        if self.budget.spend(&mut self.session, &request)
+        self.budget.spend(&mut self.session, &request);
+        if self.session.has_recording_ended()
             && !std::mem::replace(&mut self.is_recording_cut, true)
         {
             warn!("{RECORDING_CUT}");

@@ -73,3 +73,45 @@ fn returning_to_the_present_resumes_only_a_clock_that_was_playing() {
         user.set_clock(PlaybackClock::pause);
     }
 }
+
+fn app_messages(user: &User) -> String {
+    user.local_lines()
+        .into_iter()
+        .map(|local| local.line.text)
+        .collect()
+}
+
+#[test]
+fn branch_past_the_limit_is_refused_until_one_is_deleted() {
+    let user = User::in_paused_workbench();
+    for _ in 0..256 {
+        user.fork();
+    }
+    let names = || user.read(|session| Vec::from_iter(session.branch_names().map(str::to_owned)));
+    assert_eq!((names().len(), names()[1].as_str()), (256, "fork A"));
+    assert!(app_messages(&user).contains("sim branch delete NAME"));
+    user.submit("sim branch delete fork B");
+    user.submit("sim fork mine");
+    assert_eq!(names()[1..3], ["fork A", "fork C"]);
+    assert_eq!(
+        user.read(|session| session.branch_name().to_owned()),
+        "mine"
+    );
+}
+
+#[test]
+fn clock_stops_at_a_limit_of_the_session_and_says_so_once() {
+    let user = User::in_paused_workbench();
+    let script = "sim kill 1\nsim kill 2\nsim kill 3\nend 31535913599s\n";
+    user.replace_session(Session::from_script(script).expect("the script replays"));
+    for _ in 0..2 {
+        user.set_clock(PlaybackClock::play);
+        user.wait_for_clock_to_stop();
+    }
+    assert_eq!(user.now().as_secs(), 31_535_913_600);
+    assert_eq!(
+        app_messages(&user).matches("1,000 simulated years").count(),
+        1
+    );
+    assert!(Session::from_script(&user.read(Session::script)).is_ok());
+}

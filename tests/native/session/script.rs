@@ -326,12 +326,58 @@ fn session_at_the_input_limit_round_trips() {
     let replayed =
         Session::from_script(&session.script()).expect("the session's own script is valid");
     assert_eq!(replayed.hash(), session.hash());
-    session.apply_input(input).expect("the shell exists");
+    let refused = Err(Refusal::TooManyInputs);
+    assert_eq!(session.apply_input(input.clone()), refused);
+    assert_eq!(session.hash(), replayed.hash());
+    // The limit is for all branches together.
+    session
+        .seek(Seek::To(Micros(1)))
+        .expect("the moment exists");
+    let fork = Navigation::Fork { name: None };
+    session.navigate(fork).expect("there is only one branch");
+    assert_eq!(session.apply_input(input), refused);
+    assert!(Script::parse(&session.script()).is_ok());
+}
+
+#[test]
+fn every_cut_that_loses_part_of_an_input_is_noticed() {
+    let mut session = ready_session();
+    run(&mut session, "put a 1");
+    let (path, bytes) = ("f".to_owned(), "two words".into());
+    session
+        .apply_input(Input::File { path, bytes })
+        .expect("the file fits");
+    run(&mut session, "put b hello");
+    let whole = session.script();
+    let unfinished_at = |text| Playback::new(text).map(|playback| playback.unfinished_at());
+    assert_eq!(unfinished_at(&whole), Ok(None));
+    let (first, last) = (whole.find('\n'), whole.find("\nend "));
+    for end in first.expect("a header")..=last.expect("an end line") {
+        match unfinished_at(&whole[..end]) {
+            Ok(line) => assert_eq!(line, Some(whole[..end].lines().count())),
+            Err(error) => assert!(
+                error.to_string().ends_with("may have been cut off"),
+                "{error}"
+            ),
+        }
+    }
     assert_eq!(
-        session.to_script(),
-        None,
-        "no more of it is kept, so no more need be read"
+        unfinished_at("5s $ put a 1\nend 6s\nbranch b main 0 1s\n"),
+        Ok(Some(3))
     );
+}
+
+#[test]
+fn mistyped_time_is_named_but_a_shell_may_have_such_a_name() {
+    for time in ["+5x0", "5.2", "500ms", "-3s", "1,5s"] {
+        let error = Script::parse(&format!("1s $ put a 1\n{time} $ put b 2\n")).err();
+        let message = error.map(|error| error.to_string()).unwrap_or_default();
+        assert!(
+            message.starts_with(&format!("line 2: {time} is not a valid time")),
+            "{message}"
+        );
+    }
+    assert!(Session::from_script("open 2nd\n2nd $ put a 1\n").is_ok());
 }
 
 /// The lines before an invalid line are still replayed, and the web app's saved selection is

@@ -80,7 +80,7 @@ fn control_command_reads_empty_input_instead_of_the_next_command() {
 }
 
 #[test]
-fn browser_history_stays_bounded_under_writes_with_compaction() {
+fn browser_history_stays_bounded_and_its_recording_keeps_the_beginning() {
     let (mut budget, mut session) = (HistoryBudget::BROWSER, ready_session());
     let put = PutRequest {
         key: "blob".into(),
@@ -107,6 +107,14 @@ fn browser_history_stays_bounded_under_writes_with_compaction() {
         }
         assert!(session.inputs().len() <= 34, "{call}");
     }
+    // The recording has the calls that fit in 16 MiB.
+    let PortEvent::Answer(_, script, 0) = server_protocol::recording_answer(&session, 1) else {
+        panic!("there is no recording");
+    };
+    let mut beginning = Session::from_script(&script).expect("the recording replays");
+    assert!(
+        stdout_of(&mut beginning, "get blob -w fields --keys-only").contains("\"Version\" : 16\n")
+    );
     // The remaining history still replays to the present.
     let (position, hash) = (session.position(), session.hash());
     advance(&mut session, Micros::from_secs(1));

@@ -14,7 +14,8 @@ struct Size {
 /// How much more history a session may keep before all of it is discarded.
 ///
 /// Freeing compacted revisions changes the state hash, so no earlier moment can be replayed into
-/// the present afterward. That is why the history is discarded whole.
+/// the present afterward. That is why the history is discarded whole. The session's script
+/// keeps what had been recorded by the first discard.
 #[derive(Clone, Copy, Debug)]
 pub struct HistoryBudget {
     left: Size,
@@ -49,19 +50,17 @@ impl HistoryBudget {
     };
 
     /// Accounts for a request that is about to be applied. If it does not fit, discards the
-    /// session's history and returns `true`.
-    pub fn spend(&mut self, session: &mut Session, request: &PortRequest) -> bool {
+    /// session's history.
+    pub fn spend(&mut self, session: &mut Session, request: &PortRequest) {
         let Some(bytes) = recorded_bytes(request).filter(|_| !session.is_in_past()) else {
-            return false;
+            return;
         };
-        let is_exhausted = self.left.inputs == 0 || self.left.message_bytes < bytes;
-        if is_exhausted {
+        if self.left.inputs == 0 || self.left.message_bytes < bytes {
             session.discard_history();
             self.left = self.refill;
         }
         self.left.inputs -= 1;
         self.left.message_bytes = self.left.message_bytes.saturating_sub(bytes);
-        is_exhausted
     }
 }
 

@@ -16,10 +16,7 @@ use std::convert::Infallible;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use gateway::grpc::ResponsePart;
-use session::{
-    ExternalAction, Report, Session,
-    script::{MAX_FILE_BYTES, Style},
-};
+use session::{ExternalAction, Report, Session};
 use sim::{Exit, Node, Power, normalized_host_port};
 use units::Micros;
 
@@ -149,25 +146,18 @@ pub fn ready_session(settings: impl Into<sim::Settings>) -> Session {
     session
 }
 
-/// Why a session that has discarded its oldest inputs has no recording.
-pub const RECORDING_CUT: &str = "the session has outgrown its recording, so it can no longer be \
-                                 saved. `sim reset` starts a new cluster and a new recording";
+/// The warning that a session has outgrown its recording.
+pub const RECORDING_CUT: &str = "the recording is full. It keeps the session up to here, and the \
+                                 cluster keeps running. `sim reset` starts a new cluster and a new recording";
 
-const RECORDING_TOO_LARGE: &str = "the recording is larger than 128 MiB, which is the most that the app \
-                                   opens. `sim reset` starts a new cluster and a new recording";
-
-/// Returns the answer to [`PortRequest::Visit`]: the session's script, or why there is none.
+/// Returns the answer to [`PortRequest::Visit`]: the session's script.
 #[must_use]
 pub fn recording_answer(session: &Session, request_id: u64) -> PortEvent {
-    let (text, exit_code) = match session
-        .to_script()
-        .map(|script| script.to_text(Style::Readable))
-    {
-        Some(script) if script.len() <= MAX_FILE_BYTES => (script, 0),
-        Some(_) => (format!("{RECORDING_TOO_LARGE}\n"), 1),
-        None => (format!("{RECORDING_CUT}\n"), 1),
-    };
-    PortEvent::Answer(request_id, text, exit_code)
+    let mut script = session.script();
+    if session.has_recording_ended() {
+        script.push_str("# The recording was full here, so it lacks the rest of the session.\n");
+    }
+    PortEvent::Answer(request_id, script, 0)
 }
 
 /// Replaces the argument `leader` in a `sim` command, such as `sim kill leader`, with the current

@@ -105,6 +105,10 @@ pub struct Session {
     reports: Map<u64, terminal::exec::ReportSlot>,
     /// What a redo restores, latest last. An input or a change of branch clears it.
     undone: Vec<std::sync::Arc<time::Undone>>,
+    /// See [`Self::keep_running_past_limits`].
+    runs_past_limits: bool,
+    /// The session's beginning, once it has run past a limit.
+    ended_recording: Option<std::sync::Arc<script::Record>>,
 }
 
 impl Session {
@@ -128,6 +132,8 @@ impl Session {
             navigation_count: 0,
             reports: Map::new(),
             undone: Vec::new(),
+            runs_past_limits: false,
+            ended_recording: None,
         }
     }
 
@@ -179,6 +185,7 @@ impl Session {
             // Take the reports before a checkpoint is saved, or the checkpoint would retain them.
             self.store_finished_reports();
             self.branches[self.current_branch].record_events_and_keyframe(&mut self.scene);
+            self.discard_history_past_limits();
         }
         happened
     }
@@ -201,12 +208,13 @@ impl Session {
     /// Advances to the next event that isn't a plain tick.
     ///
     /// # Errors
-    /// Fails if no event is scheduled.
+    /// Fails if no event is scheduled, or if the session has reached a limit.
     pub fn step(&mut self) -> Result<(), Refusal> {
         if self.is_in_past() {
             self.step_forward();
             return Ok(());
         }
+        self.check_clock()?;
         for _ in 0..STEP_EVENTS_MAX {
             if self.scene.world().next_event_at().is_none() {
                 return Err(Refusal::NothingPlanned);

@@ -56,8 +56,8 @@ impl fmt::Display for LinkError {
 impl std::error::Error for LinkError {}
 
 impl Session {
-    /// Returns the uncompressed script for a link to this session, or `None` if the start of its
-    /// history has been discarded. `selection` is the web app's current selection.
+    /// Returns [`Self::to_script`] as the text that a link compresses. A link for other people must be
+    /// made from [`Self::without_passwords`]. `selection` is the web app's current selection.
     pub fn link_payload(&self, selection: &str) -> Option<Vec<u8>> {
         let saved = self.to_script()?.with_selection(selection);
         Some(saved.to_text(Style::Short).into_bytes())
@@ -70,7 +70,8 @@ pub fn fragment(compressed: &[u8]) -> String {
 }
 
 /// Extracts the compressed bytes from a URL or a fragment. Returns `Ok(None)` if it is not a
-/// session link.
+/// session link. Anything after the encoded data is ignored, because chat programs and sentences add
+/// punctuation to links.
 ///
 /// # Errors
 /// Fails if the link has an unsupported version, is too long, or is not valid base64url.
@@ -86,11 +87,18 @@ pub fn packed(url: &str) -> Result<Option<Vec<u8>>, LinkError> {
     if !fragment.starts_with(FRAGMENT_PREFIX) {
         return Err(LinkError::Version(number.to_owned()));
     }
+    let text = leading_base64(text);
     if text.len() > MAX_FRAGMENT_CHARS {
         return Err(LinkError::TooLong);
     }
     let bytes = URL_SAFE_NO_PAD.decode(text);
     bytes.map(Some).map_err(|_| LinkError::Letters)
+}
+
+/// Returns `text` up to the first character that is not in base64url's alphabet.
+pub fn leading_base64(text: &str) -> &str {
+    let end = text.find(|ch: char| !ch.is_ascii_alphanumeric() && !matches!(ch, '-' | '_'));
+    &text[..end.unwrap_or(text.len())]
 }
 
 /// Converts decompressed bytes to the script text. A script ends with its `hash` line, so
@@ -112,10 +120,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fragment_encoding_round_trips() {
+    fn fragment_encoding_round_trips_with_any_punctuation_after_it() {
         for bytes in [&b""[..], b"\0\xff\xfe", b"some bytes"] {
-            let link = format!("https://example.org/a/?lang=zh#{}", fragment(bytes));
-            assert_eq!(packed(&link), Ok(Some(bytes.to_vec())));
+            for after in ["", ").", ",", "=", "。", "），请看", "%29.", "%E3%80%82"] {
+                let link = format!("https://example.org/a/?lang=zh#{}{after}", fragment(bytes));
+                assert_eq!(packed(&link), Ok(Some(bytes.to_vec())), "{link}");
+            }
         }
     }
 
@@ -128,7 +138,6 @@ mod tests {
             ("#very,nice", Ok(None)),
             ("https://example.org/?a=v1,x", Ok(None)),
             ("#v2,AAAA", Err(LinkError::Version("2".to_owned()))),
-            ("#v1,AAAA=", Err(LinkError::Letters)),
             ("#v1,A", Err(LinkError::Letters)),
             ("#v1,A+/A", Err(LinkError::Letters)),
             ("#v1,", Ok(Some(Vec::new()))),

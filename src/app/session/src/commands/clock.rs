@@ -36,6 +36,8 @@ pub enum ClockCommand {
     Branch(String),
     /// `sim branch rename OLD NEW`. Names that contain spaces are separated by the word `to`.
     Rename(String, String),
+    /// `sim branch delete NAME`.
+    Delete(String),
 }
 
 /// The `sim` subcommands that are clock commands.
@@ -72,6 +74,9 @@ pub fn parse_clock_command(line: &str) -> Option<ClockCommand> {
         ["sim", "fork", name @ ..] => Some(ClockCommand::Fork(Some(name.join(" ")))),
         ["sim", "branch"] => Some(ClockCommand::Branches),
         ["sim", "branch", "rename", names @ ..] => parse_rename(names),
+        ["sim", "branch", "delete", name @ ..] if !name.is_empty() => {
+            Some(ClockCommand::Delete(name.join(" ")))
+        }
         ["sim", "branch", name @ ..] => Some(ClockCommand::Branch(name.join(" "))),
         _ => None,
     }

@@ -2,7 +2,7 @@
 
 use crate::terminal::shell::{KUBEADM_SETUP_SHELL, SETUP_SHELL};
 use crate::{
-    Refusal, commands,
+    Input, Refusal, commands,
     scene::{CLOSED_TRANSCRIPTS_MAX, Scene},
     terminal::shell_kinds::go_variables_file,
     terminal::{shell::QueuedCommand, transcript::Transcript},
@@ -124,6 +124,18 @@ impl Scene {
         }
         self.echo_and_feed_input(shell_index, text);
         Ok(())
+    }
+
+    /// Returns whether `input` is text that a command would read without showing it.
+    pub(crate) fn hides_input(&self, input: &Input) -> bool {
+        let (Input::Submit { shell: name, .. } | Input::Stdin { shell: name, .. }) = input else {
+            return false;
+        };
+        self.shell(name).is_some_and(|shell| {
+            let is_command =
+                matches!(input, Input::Submit { .. }) && shell.state() != ShellState::Reading;
+            !is_command && !shell.echoes_input()
+        })
     }
 
     /// Sends `text` to the standard input of the running command, and echoes it as a terminal

@@ -1,7 +1,7 @@
 //! The journal of a session: its inputs, each with its position in virtual time.
 
 use super::activity::Activity;
-use crate::{Input, Refusal, Session};
+use crate::{Input, Refusal, Session, script::max_written_len};
 use units::{InputFormat, Micros};
 
 /// A point in the simulation, given by virtual time and event count. The time distinguishes two
@@ -28,6 +28,10 @@ pub(crate) struct JournalEntry {
     pub(crate) input: Input,
     /// The script version whose behavior the input has.
     pub(crate) format: InputFormat,
+    /// Whether the input is text that a command read without showing it.
+    pub(crate) is_hidden: bool,
+    /// The most bytes that the branch's inputs up to and including this one take in a script.
+    pub(crate) script_bytes: usize,
 }
 
 impl Session {
@@ -36,17 +40,22 @@ impl Session {
     /// # Errors
     /// Returns an error that explains why the input was rejected. The session is then unchanged.
     pub fn apply_input(&mut self, input: Input) -> Result<(), Refusal> {
+        self.make_room_for(&input)?;
         self.apply_input_in_format(input, self.format_of_new_inputs)
     }
 
-    /// Like [`Self::apply_input`], but for an input that was recorded in `format`.
+    /// Like [`Self::apply_input`], but for an input that was recorded in `format`. The session's limits
+    /// do not apply, because a replay must be complete.
     pub(crate) fn apply_input_in_format(
         &mut self,
         input: Input,
         format: InputFormat,
     ) -> Result<(), Refusal> {
         self.reject_if_in_past()?;
+        let earlier = self.branches[self.current_branch].script_bytes_before(self.scene.inputs);
         let entry = JournalEntry {
+            is_hidden: self.scene.hides_input(&input),
+            script_bytes: earlier.saturating_add(max_written_len(&input)),
             stamp: self.scene.stamp(),
             settled: self.scene.has_no_due_events(),
             runs: self.scene.runs,
@@ -61,6 +70,7 @@ impl Session {
         self.undone.clear();
         self.format_of_new_inputs = self.format_of_new_inputs.max(format);
         self.store_finished_reports();
+        self.discard_history_past_limits();
         Ok(())
     }
 

@@ -99,9 +99,28 @@ sentences! {
         "branch {name} already exists. Choose another name",
         "已经有分支 {name}：请换一个名字";
     TooManyBranches(most: usize)
-        "you can have at most {most} branches. Run sim branch to list them, and use an existing \
-         one",
-        "已经有 {most} 个分支：输入 sim branch 查看，选用其中一个";
+        "you can have at most {most} branches. Run sim branch to list them, and sim branch delete \
+         NAME to delete one",
+        "最多只能有 {most} 个分支：输入 sim branch 查看，再用 sim branch delete NAME 删除一个";
+    BranchInUse(name: String)
+        "{name} is the first or the current branch, so it can't be deleted",
+        "{name} 是第一个分支或当前分支，不能删除";
+    TooManyInputs
+        "this session is full: it can hold 200,000 inputs. Undo a command, delete a branch, or \
+         start over",
+        "此会话已满：最多容纳 200,000 条输入。请撤销一条命令、删除一个分支，或重新开始";
+    ScriptTooLarge
+        "this would make the session too large to save: its inputs can take 120 MiB. Undo a \
+         command, delete a branch, or start over",
+        "这会使会话大到无法保存：输入最多占 120 MiB。请撤销一条命令、删除一个分支，或重新开始";
+    TooManyCommits
+        "time has stopped, because a branch can hold 500,000 Raft commits. Continue from an \
+         earlier moment, or start over",
+        "时间已停止：一个分支最多容纳 500,000 次 Raft 提交。请从较早的时刻继续，或重新开始";
+    OutOfTime
+        "time has stopped, because a session can last 1,000 simulated years. Continue from an \
+         earlier moment, or start over",
+        "时间已停止：一个会话最长为 1,000 年模拟时间。请从较早的时刻继续，或重新开始";
 }
 
 impl std::error::Error for Refusal {}

@@ -92,7 +92,7 @@ impl Script {
         recorded.map(|recorded| &recorded.input)
     }
 
-    fn inputs_mut(&mut self) -> impl Iterator<Item = &mut Input> {
+    pub(super) fn inputs_mut(&mut self) -> impl Iterator<Item = &mut Input> {
         let recorded = self
             .branches
             .iter_mut()

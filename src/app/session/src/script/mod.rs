@@ -63,6 +63,8 @@
 mod config;
 mod contents;
 mod keyword;
+mod limits;
+mod passwords;
 mod play;
 mod read;
 mod save;
@@ -82,7 +84,9 @@ pub use contents::{Script, ScriptBranch, ScriptInput};
 #[doc(hidden)]
 pub use keyword::InputKeyword;
 pub use keyword::{Directive, ExternalCallKeyword, SignalName};
+pub(crate) use limits::{check_size, max_written_len};
 pub use play::Playback;
+pub(crate) use save::Record;
 pub use unitless_times::unitless_time_warnings;
 pub use write::Style;
 
@@ -144,9 +148,7 @@ const fn crc16(text: &[u8]) -> u16 {
     crc
 }
 
-/// The maximum number of inputs in a script, which equals the number that a branch retains. Nothing
-/// else needs a limit here: files have their own, and the time and memory for parsing are
-/// proportional to the script's length.
+/// The maximum number of inputs in a script, across all its branches.
 pub const INPUTS_MAX: usize = time::INPUTS_MAX;
 
 /// The latest virtual time allowed in a script: 1,000 years. The limit keeps times well within the
@@ -215,27 +217,36 @@ pub enum ScriptErrorKind {
     Version(String),
     /// The line cannot be parsed. Holds the error message.
     Unread(String),
+    /// The line starts with this word, which is neither a valid time nor the name of a shell.
+    Time(String),
+    /// Like [`Self::Unread`], but the script ends within the line.
+    CutOff(String),
     /// The script exceeds the limit on inputs or on virtual time.
     TooLong,
     /// The session rejects the line's input.
     Refused(Refusal),
 }
 
+units::sentences! { ScriptErrorKind:
+    Self::Version(version) => [version, latest = VERSION]
+        "unsupported script version {version}; the latest supported version is {latest}",
+        "不支持脚本版本 {version}，支持的最新版本是 {latest}";
+    Self::Unread(message) => [message] "{message}", "{message}";
+    Self::Time(word) => [word]
+        "{word} is not a valid time. Write 5.2s, or +500 for 500 ms after the previous line",
+        "{word} 不是有效的时间。请写成 5.2s，或用 +500 表示上一行之后 500 毫秒";
+    Self::CutOff(message) => [message]
+        "{message}. The script ends within this line, so it may have been cut off",
+        "{message}。脚本在这一行中间结束，可能被截断了";
+    Self::TooLong => [most = INPUTS_MAX]
+        "script too long: the limit is {most} inputs and 1,000 simulated years",
+        "脚本太长：最多 {most} 条输入和 1,000 年模拟时间";
+    Self::Refused(refusal) => [refusal] "{refusal}";
+}
+
 impl fmt::Display for ScriptError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}: ", self.line)?;
-        match &self.why {
-            ScriptErrorKind::Version(version) => write!(
-                f,
-                "unsupported script version {version}; the latest supported version is {VERSION}"
-            ),
-            ScriptErrorKind::Unread(message) => f.write_str(message),
-            ScriptErrorKind::TooLong => write!(
-                f,
-                "script too long: the limit is {INPUTS_MAX} inputs and 1,000 simulated years"
-            ),
-            ScriptErrorKind::Refused(refusal) => write!(f, "{refusal}"),
-        }
+        write!(f, "line {}: {}", self.line, self.why)
     }
 }
 

@@ -23,6 +23,7 @@ pub struct Playback {
     session: Session,
     script: Script,
     line_numbers: Vec<Vec<usize>>,
+    unfinished_at: Option<usize>,
     pub(crate) released: RecordingCache,
     /// The index of the branch that is being replayed.
     branch: usize,
@@ -65,16 +66,29 @@ impl Playback {
         }
     }
 
+    /// Replays a script that did not come from text.
+    pub(super) fn replay_up_to_first_error(script: Script) -> Session {
+        let mut playback = Self::from_parsed(ParsedScript {
+            line_numbers: vec![Vec::new(); script.branches.len()],
+            unfinished_at: None,
+            script,
+        });
+        while playback.play_next_events(u64::MAX) == Ok(false) {}
+        playback.session
+    }
+
     fn from_parsed(
         ParsedScript {
             script,
             line_numbers,
+            unfinished_at,
         }: ParsedScript,
     ) -> Self {
         Self {
             session: Session::with_settings(script.settings.clone()),
             script,
             line_numbers,
+            unfinished_at,
             released: RecordingCache::default(),
             branch: 0,
             next_input: 0,
@@ -228,6 +242,12 @@ impl Playback {
     /// with some of the simulator's early bugs, which only old sessions want.
     pub fn lacks_release(&self) -> bool {
         self.script.settings.config.flags.release == Release::Unnamed && self.script.hash.is_none()
+    }
+
+    /// Returns the number of the script's last line if its last branch has no `end` line. The app always
+    /// writes one, so the script was either cut off or written by hand.
+    pub const fn unfinished_at(&self) -> Option<usize> {
+        self.unfinished_at
     }
 
     /// Consumes the playback and returns the replayed session.

@@ -25,6 +25,8 @@ use units::{InputFormat, Micros, Release};
 pub(super) struct ParsedScript {
     pub(super) script: Script,
     pub(super) line_numbers: Vec<Vec<usize>>,
+    /// The number of the last line, unless the last branch has its `end` line.
+    pub(super) unfinished_at: Option<usize>,
 }
 
 struct ScriptParser {
@@ -37,6 +39,8 @@ struct ScriptParser {
     /// Whether the previous line was a command that a line starting with `|` may continue.
     can_continue: bool,
     input_count: usize,
+    /// Whether the current branch has an `end` line after its last input.
+    has_ended: bool,
     /// The format of the next input.
     format: InputFormat,
 }
@@ -66,6 +70,7 @@ pub(super) fn parse_script(text: &str) -> (ParsedScript, Option<ScriptError>) {
         line_number: 0,
         can_continue: false,
         input_count: 0,
+        has_ended: false,
         format: InputFormat::V4,
     };
     parser.update_member_names();
@@ -79,8 +84,18 @@ pub(super) fn parse_script(text: &str) -> (ParsedScript, Option<ScriptError>) {
     let parsed = ParsedScript {
         script: parser.script,
         line_numbers: parser.line_numbers,
+        unfinished_at: (!parser.has_ended).then(|| text.trim_end().lines().count()),
     };
-    (parsed, result.err().map(|why| ScriptError { line, why }))
+    // A saved script starts with its header, and each of its lines ends with a newline.
+    let is_cut_off = line > 1
+        && text.starts_with(Directive::Head.word())
+        && text.split('\n').nth(line).is_none();
+    let error = result.err().map(|why| match why {
+        ScriptErrorKind::Unread(message) if is_cut_off => ScriptErrorKind::CutOff(message),
+        why @ ScriptErrorKind::Time(_) if is_cut_off => ScriptErrorKind::CutOff(why.to_string()),
+        why => why,
+    });
+    (parsed, error.map(|why| ScriptError { line, why }))
 }
 
 fn empty_branch(name: String, fork: Option<Fork>) -> ScriptBranch {
@@ -134,6 +149,7 @@ impl ScriptParser {
                     "end needs a time: end 15.7s".to_owned(),
                 ))?;
                 self.current_branch().end = end;
+                self.has_ended = true;
             }
             Directive::At => self.parse_playhead(rest)?,
             Directive::Select => self.script.selection = next_text_token(rest)?.0,
@@ -247,6 +263,7 @@ impl ScriptParser {
             return syntax_error("a branch with this name already exists");
         }
         self.previous_time = at.place.time;
+        self.has_ended = false;
         let fork = Fork { branch: parent, at };
         self.script.branches.push(empty_branch(name, Some(fork)));
         self.line_numbers.push(vec![self.line_number]);
@@ -317,8 +334,28 @@ impl ScriptParser {
         Ok((Some(ScriptTime { time, events }), rest))
     }
 
+    /// Fails if a line starts with a word that begins like a time, and that no earlier line gave to a shell.
+    fn reject_mistyped_time(&self, line: &str) -> ScriptResult<()> {
+        let word = line.split_whitespace().next().unwrap_or_default();
+        let is_its_name = |input: &Input| {
+            matches!(input, Input::OpenShell { name } | Input::OpenGoShell { name }
+                | Input::CopyShell { name, .. } if name == word)
+        };
+        if word.starts_with(|ch: char| ch.is_ascii_digit() || "+-.".contains(ch))
+            && word.contains(|ch: char| ch.is_ascii_digit())
+            && word != self.shell
+            && !self.script.inputs().any(is_its_name)
+        {
+            return Err(ScriptErrorKind::Time(units::excerpt(word)));
+        }
+        Ok(())
+    }
+
     fn parse_input(&mut self, line: &str) -> ScriptResult<()> {
         let (place, mut rest) = self.parse_time(line)?;
+        if place.is_none() {
+            self.reject_mistyped_time(line)?;
+        }
         let place = place.unwrap_or(ScriptTime {
             time: self.previous_time,
             events: None,
@@ -348,6 +385,7 @@ impl ScriptParser {
         };
         let inputs = self.parse_arguments(keyword, rest)?;
         self.previous_time = place.time;
+        self.has_ended = false;
         let inputs = inputs.into_iter().enumerate().map(|(number, input)| {
             // All faults on one line happen at the same moment, with no events between them.
             let events = place.events.filter(|_| number == 0);

@@ -1,23 +1,49 @@
 //! Converts a session into a script.
 
 use super::{
-    BranchPosition, Dialect, EDITION, Fork, INPUTS_MAX, Playhead, RecordedHash, Script,
-    ScriptBranch, ScriptInput, ScriptTime, Style, TIME_MAX,
+    BranchPosition, Dialect, EDITION, Fork, Playhead, RecordedHash, Script, ScriptBranch,
+    ScriptInput, ScriptTime, Style, TIME_MAX,
 };
 use crate::{JournalEntry, Position, Session, Stamp, time};
 use units::List;
 
+/// A script, with what only its session knows about it.
+#[derive(Clone, Debug)]
+pub(crate) struct Record {
+    pub(super) script: Script,
+    /// For each of [`Script::inputs`], whether it was typed at a hidden prompt.
+    pub(super) is_hidden: Vec<bool>,
+}
+
 impl Session {
-    /// Returns the session in the form that scripts and links are written from. Returns `None` if its
-    /// earliest inputs have been discarded, or if it exceeds the limits of the script format.
+    /// Returns the session in the form that scripts and links are written from, with its real
+    /// passwords. Once the recording has ended, this is the session's beginning. Returns `None` only
+    /// if time was advanced far past [`Self::check_clock`]'s refusal.
     pub fn to_script(&self) -> Option<Script> {
+        self.record().map(|record| record.script)
+    }
+
+    pub(super) fn record(&self) -> Option<Record> {
+        if let Some(ended) = &self.ended_recording {
+            return Some(Record::clone(ended));
+        }
+        let own_entries = self.branches.iter().flat_map(|branch| {
+            let shared = branch.parent.map_or(0, |fork| fork.at.inputs);
+            branch.entries.iter().skip(shared)
+        });
+        Some(Record {
+            script: self.script_of_all_branches()?,
+            is_hidden: own_entries.map(|entry| entry.is_hidden).collect(),
+        })
+    }
+
+    fn script_of_all_branches(&self) -> Option<Script> {
         let branches = self
             .branches
             .iter()
             .map(|branch| self.to_script_branch(branch, branch.parent));
         let branches: Vec<ScriptBranch> = branches.collect::<Option<_>>()?;
-        let inputs: usize = branches.iter().map(|branch| branch.inputs.len()).sum();
-        if inputs > INPUTS_MAX || branches.iter().any(|branch| branch.end.time > TIME_MAX) {
+        if branches.iter().any(|branch| branch.end.time > TIME_MAX) {
             return None;
         }
         let branch = self.current_branch;
@@ -36,13 +62,12 @@ impl Session {
         })
     }
 
-    /// Returns the session as a human-readable script, for use in bug reports.
+    /// Returns [`Self::to_script`] as text for people to read.
     pub fn script(&self) -> String {
-        match self.to_script() {
-            Some(script) => script.to_text(Style::Readable),
-            None => "# this session's earliest inputs are no longer stored, so it has no script\n"
-                .to_owned(),
-        }
+        let text = self
+            .to_script()
+            .map(|script| script.to_text(Style::Readable));
+        text.unwrap_or_default()
     }
 
     /// Returns the whole current branch as a single-branch script, or `None` if its earliest inputs

@@ -50,6 +50,20 @@ pub(super) fn quote_and_escape(token: &[u8]) -> String {
     out
 }
 
+/// Returns the most bytes that a token takes on a line, with its quotes and the space before it.
+pub(super) fn max_quoted_len(token: &[u8]) -> usize {
+    const HEX_ESCAPE_LEN: usize = 4;
+    let len = |byte: u8| match byte {
+        b'"' | b'\\' | b'\n' | b'\t' => 2,
+        _ if byte.is_ascii_control() => HEX_ESCAPE_LEN,
+        _ => 1,
+    };
+    let chunks = token.utf8_chunks().map(|chunk| {
+        chunk.valid().bytes().map(len).sum::<usize>() + HEX_ESCAPE_LEN * chunk.invalid().len()
+    });
+    chunks.sum::<usize>() + 3
+}
+
 fn push_hex_escape(out: &mut String, byte: u8) {
     // Writing to a string cannot fail.
     let _done = write!(out, "\\x{byte:02x}");

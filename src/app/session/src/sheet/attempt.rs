@@ -35,7 +35,10 @@ impl Attempt {
 
     /// Returns the session's script for submission, or `None` if the session is too long to submit.
     pub fn script_for_submission(session: &Session) -> Option<String> {
-        let saved = session.to_script().filter(is_within_time_limit)?;
+        let saved = session
+            .without_passwords()
+            .to_script()
+            .filter(is_within_time_limit)?;
         let script = saved.to_text(Style::Readable);
         (script.len() <= Self::BYTES_MAX).then(|| script.trim_end().to_owned())
     }

@@ -5,13 +5,11 @@ use super::{Chronicle, Position, keyframes::Keyframes};
 use crate::{JournalEntry, scene::Scene};
 use units::{List, Micros};
 
-/// The maximum number of inputs that a branch retains. Beyond this limit, the oldest quarter of its
-/// history is discarded and cannot be revisited or shared.
+/// The maximum number of inputs in a session, across all its branches.
 pub(crate) const INPUTS_MAX: usize = 200_000;
 
-/// The maximum number of commits that a branch retains. Beyond this limit, the oldest quarter of
-/// its history is discarded.
-const COMMITS_MAX: usize = 500_000;
+/// The maximum number of commits in a branch, which bounds its memory.
+pub(crate) const COMMITS_MAX: usize = 500_000;
 
 /// The point at which a branch forked from its parent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -84,19 +82,26 @@ impl Branch {
         self.keyframes.first().at.stamp.time
     }
 
-    /// Records new timeline events from the state at the end of the branch, stores a keyframe if
-    /// one is due, and discards old history if a limit is exceeded.
+    /// Returns the most bytes that the first `inputs` inputs take in a script.
+    pub(crate) fn script_bytes_before(&self, inputs: usize) -> usize {
+        let last = inputs.checked_sub(1).and_then(|index| self.input_at(index));
+        last.map_or(0, |entry| entry.script_bytes)
+    }
+
+    /// Records new timeline events from the state at the end of the branch, and stores a keyframe if
+    /// one is due.
     pub(crate) fn record_events_and_keyframe(&mut self, scene: &mut Scene) {
         self.chronicle.record_new_events(scene);
         if !self.has_sparse_keyframes || self.keyframes.is_sparse_keyframe_due(scene) {
             self.keyframes.store_if_due(scene);
         }
-        if self.entries.len() > INPUTS_MAX || self.chronicle.commits.len() > COMMITS_MAX {
-            self.discard_oldest_history();
-        }
     }
 
-    fn discard_oldest_history(&mut self) {
+    pub(crate) fn is_past_limits(&self) -> bool {
+        self.entries.len() > INPUTS_MAX || self.chronicle.commits.len() > COMMITS_MAX
+    }
+
+    pub(crate) fn discard_oldest_history(&mut self) {
         let first = self.keyframes.discard_oldest_quarter();
         self.discard_inputs_and_events_before(first);
     }

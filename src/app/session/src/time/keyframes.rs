@@ -267,9 +267,10 @@ mod tests {
     }
 
     #[test]
-    fn session_that_prefers_memory_still_discards_its_oldest_inputs() {
+    fn session_past_the_limit_frees_old_history_and_keeps_its_first_inputs_as_a_script() {
         let mut session = Session::with_ready_cluster(Config::tutorial());
         session.prefer_memory_over_seek_speed();
+        session.keep_running_past_limits();
         for _ in 0..=INPUTS_MAX {
             let (call, action) = (1, ExternalAction::Gone);
             assert_eq!(
@@ -280,6 +281,8 @@ mod tests {
         }
         let discarded = session.branches[0].discarded_inputs;
         assert!((1..INPUTS_MAX / 2).contains(&discarded), "{discarded}");
+        let recorded = session.to_script().map(|script| script.inputs().count());
+        assert_eq!(recorded, Some(INPUTS_MAX));
     }
 
     #[test]

@@ -21,7 +21,7 @@ mod travel;
 mod undo;
 mod waterfall;
 
-pub(super) use branch::{Branch, Fork, INPUTS_MAX};
+pub(super) use branch::{Branch, COMMITS_MAX, Fork, INPUTS_MAX};
 pub(super) use chronicle::{Chronicle, CommitRecord, LeaseEvent, partition_point};
 pub use demonstration::{Demonstration, DemonstrationStep};
 pub use facts::ReplayedStep;
@@ -30,7 +30,7 @@ pub use rebase::{Pairing, Rebase, RebaseError, SkipReason, SkippedInput, find_ge
 pub(super) use replay::{BranchReplay, Replay, ReplayTarget, Stop};
 pub(super) use undo::Undone;
 
-use crate::{Refusal, Session, Stamp, scene::Scene, view::Landmark};
+use crate::{Refusal, Session, Stamp, scene::Scene, script::check_size, view::Landmark};
 
 use units::Micros;
 
@@ -87,6 +87,9 @@ pub enum Navigation {
         from: String,
         to: String,
     },
+    DeleteBranch {
+        name: String,
+    },
 }
 
 impl Session {
@@ -104,10 +107,11 @@ impl Session {
     }
 
     /// Frees the current branch's history and the members' compacted revisions. The session can then
-    /// neither rewind to before this moment nor be saved as a script. Does nothing while the playhead
+    /// no longer rewind to before this moment, and its recording ends. Does nothing while the playhead
     /// is in the past.
     pub fn discard_history(&mut self) {
         if !self.is_in_past() {
+            self.end_recording();
             self.undone.clear();
             self.scene.world.free_compacted_history();
             self.branches[self.current_branch].discard_history_before(&self.scene);
@@ -166,7 +170,7 @@ impl Session {
         text
     }
 
-    /// Moves the playhead, or forks, switches or renames a branch.
+    /// Moves the playhead, or forks, switches, renames or deletes a branch.
     ///
     /// # Errors
     /// Fails if there is no such moment or branch, or if the name or the number of branches is invalid.
@@ -176,6 +180,7 @@ impl Session {
             Navigation::Fork { name } => self.fork_branch(name.as_deref())?,
             Navigation::Switch { name } => self.switch_branch(&name)?,
             Navigation::RenameBranch { from, to } => self.rename_branch(&from, &to)?,
+            Navigation::DeleteBranch { name } => self.delete_branch(&name)?,
         }
         self.undone.clear();
         self.finish_navigation();
@@ -203,25 +208,15 @@ impl Session {
         Ok(())
     }
 
-    /// Starts a branch at the playhead. A session that is at its limit first drops the oldest branch
-    /// that the user has not named.
-    pub(crate) fn fork_replacing_oldest(&mut self) -> Result<(), Refusal> {
-        let is_unnamed = |index: &usize| {
-            *index != self.current_branch && self.branches[*index].name.starts_with("fork ")
-        };
-        if self.branches.len() >= BRANCHES_MAX
-            && let Some(oldest) = (1..self.branches.len()).find(is_unnamed)
-        {
-            self.remove_branch(oldest);
-        }
-        self.navigate(Navigation::Fork { name: None })
-    }
-
     /// Every branch holds its whole history, so the children can fork from their grandparent instead.
-    fn remove_branch(&mut self, index: usize) {
-        let grandparent = self.branches.remove(index).parent;
-        for fork in self
-            .branches
+    fn delete_branch(&mut self, name: &str) -> Result<(), Refusal> {
+        let index = self.branch_index(name)?;
+        if index == 0 || index == self.current_branch {
+            return Err(Refusal::BranchInUse(name.trim().to_owned()));
+        }
+        let mut branches = self.branches.clone();
+        let grandparent = branches.remove(index).parent;
+        for fork in branches
             .iter_mut()
             .filter_map(|branch| branch.parent.as_mut())
         {
@@ -232,7 +227,18 @@ impl Session {
                 None => fork.branch -= usize::from(fork.branch > index),
             }
         }
+        self.check_branches(&branches)?;
+        self.branches = branches;
         self.current_branch -= usize::from(self.current_branch > index);
+        Ok(())
+    }
+
+    /// Checks that the session could still be saved with these branches instead of its own.
+    fn check_branches(&self, branches: &[Branch]) -> Result<(), Refusal> {
+        match self.has_recording_ended() {
+            true => Ok(()),
+            false => check_size(branches, None),
+        }
     }
 
     /// Discards everything after the playhead if there is only one branch. Returns `false` and does

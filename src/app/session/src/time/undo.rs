@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use super::{Branch, MAIN_BRANCH, Position, ReplayTarget};
-use crate::{Input, Session, scene::Scene};
+use crate::{Input, Refusal, Session, scene::Scene};
 
 /// The session as it was before an undo.
 #[derive(Clone, Debug)]
@@ -38,6 +38,10 @@ impl Session {
             drop(self.apply_input(file));
         }
         self.undone = undone;
+        // Each branch that forked after `at` now has its own copy of the undone inputs.
+        if self.check_branches(&self.branches) == Err(Refusal::TooManyInputs) {
+            self.redo();
+        }
     }
 
     /// Makes `at` the end of the current branch, and keeps nothing that came later.
@@ -93,6 +97,8 @@ impl Session {
             navigation_count: self.navigation_count,
             reports: self.reports.clone(),
             undone: Vec::new(),
+            runs_past_limits: self.runs_past_limits,
+            ended_recording: self.ended_recording.clone(),
         }
     }
 }

@@ -11,7 +11,7 @@ use ui_base::{
     platform::{announce::Announcement, browser},
 };
 use ui_host::{
-    host::{ExternalClientStatus, Host, ServerStatus, Session},
+    host::{ExternalClientStatus, Host, ServerStatus},
     i18n::{
         HostStrings as _,
         external_clients::{ExternalClientStrings, SizeWarning},
@@ -22,8 +22,8 @@ fn status_message(
     programs: &ExternalClientStatus,
     strings: &ExternalClientStrings,
 ) -> Option<String> {
-    if programs.size_warning == SizeWarning::HistoryDiscarded {
-        return Some(strings.history_discarded.to_owned());
+    if programs.size_warning == SizeWarning::RecordingFull {
+        return Some(strings.recording_full.to_owned());
     }
     if programs.size_warning != SizeWarning::Nothing {
         return Some((strings.size_warning)(programs.size_warning));
@@ -61,7 +61,10 @@ pub fn render_external_clients_notice(host: &Host, strings: &'static Strings) ->
         Callback::from(move |_: MouseEvent| dismiss_host.dismiss_external_client_notice());
     let save_host = host.clone();
     let save = Callback::from(move |event: MouseEvent| {
-        browser::download_text_on_click(&event, &save_host.read(Session::script));
+        browser::download_text_on_click(
+            &event,
+            &save_host.read(|session| session.without_passwords().script()),
+        );
     });
     // The seconds are only displayed, so that screen readers don't announce every change.
     let announcement = match &programs.pause_impact {
@@ -73,7 +76,7 @@ pub fn render_external_clients_notice(host: &Host, strings: &'static Strings) ->
     html! {
         <div class="notice-bar" data-testid="outside" data-shown="true">
             <p role="status" aria-live="off">{ text }<Announcement text={announcement} /></p>
-            if is_too_large && programs.size_warning != SizeWarning::HistoryDiscarded {
+            if is_too_large {
                 <a class="button" href="#" download="etcdscope.txt" onclick={save}>
                     { strings.external_clients().save }
                 </a>

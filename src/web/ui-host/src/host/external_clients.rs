@@ -79,9 +79,8 @@ pub(super) struct ExternalClients {
     commands: RefCell<ControlQueue>,
     /// The ID of the session that clients last used, and what they may still add to its history.
     history_budget: Cell<Option<(u32, HistoryBudget)>>,
-    /// The request IDs of commands that advance time and have finished, but have not been answered
-    /// yet.
-    finished_waits: RefCell<Vec<u64>>,
+    /// The unsent answers to commands that advance time.
+    finished_waits: RefCell<Vec<PortEvent>>,
     /// The wall-clock time at which the simulation was paused, or `None` while it is running.
     paused_since_ms: Cell<Option<f64>>,
     countdown_second: Cell<u64>,
@@ -178,15 +177,15 @@ impl Host {
         events
     }
 
-    /// Discards the session's history, and tells the user, if `request` would make it too large.
+    /// Ends the session's recording, and tells the user, if `request` would make it too large.
     fn spend_history_budget(&self, request: &PortRequest) {
         let stored = &self.inner.external_clients.history_budget;
         let budget = stored.get().filter(|(id, _)| *id == self.session_id());
         let mut budget = budget.map_or(HistoryBudget::BROWSER, |(_, budget)| budget);
-        let is_discarded = budget.spend(&mut self.inner.session.borrow_mut(), request);
+        budget.spend(&mut self.inner.session.borrow_mut(), request);
         stored.set(Some((self.session_id(), budget)));
-        if is_discarded {
-            self.raise_size_warning(SizeWarning::HistoryDiscarded);
+        if self.read(Session::has_recording_ended) {
+            self.raise_size_warning(SizeWarning::RecordingFull);
         }
     }
 
@@ -239,12 +238,12 @@ impl Host {
             Some(ClockCommand::Run(span)) => {
                 let host = self.clone();
                 spawn_local(async move {
-                    host.advance_async(span).await;
-                    host.inner
-                        .external_clients
-                        .finished_waits
-                        .borrow_mut()
-                        .push(request_id);
+                    let answer = match host.advance_async(span).await {
+                        Ok(()) => success,
+                        Err(refusal) => PortEvent::Answer(request_id, format!("{refusal}\n"), 1),
+                    };
+                    let waits = &host.inner.external_clients.finished_waits;
+                    waits.borrow_mut().push(answer);
                 });
                 Vec::new()
             }
@@ -276,10 +275,7 @@ impl Host {
             reported.clone_from(&members);
             events.push(PortEvent::Members(members));
         }
-        let finished_waits = state.finished_waits.take().into_iter();
-        events.extend(
-            finished_waits.map(|request_id| PortEvent::Answer(request_id, String::new(), 0)),
-        );
+        events.extend(state.finished_waits.take());
         events.extend(answers);
         events
     }

@@ -13,7 +13,10 @@ use super::{
     clock, resting::REST_INTERVAL_MS,
 };
 use raft::Role;
-use session::view::{ElectionOutlook, Member, NextLine, ShellState, Traffic};
+use session::{
+    Refusal,
+    view::{Diagnostic, ElectionOutlook, Member, NextLine, ShellState, Traffic},
+};
 use ui_base::platform::browser;
 use units::Micros;
 
@@ -132,7 +135,7 @@ impl Host {
             return self.process_input_queues();
         }
         let clock = self.clock();
-        if clock.stage_speed.is_some() {
+        if clock.stage_speed.is_some() && !self.stop_clock_if_at_limit() {
             if self.is_display_only() {
                 return self.advance_display(wall, deadline);
             }
@@ -160,7 +163,7 @@ impl Host {
             };
             let chunk = self.clamp_chunk_to_breakpoint(chunk);
             self.advance(self.clamp_chunk_to_goal(chunk));
-            if self.pause_if_at_breakpoint() {
+            if self.stop_clock_if_at_limit() || self.pause_if_at_breakpoint() {
                 return;
             }
             // The shell is not done while a paste has further commands.
@@ -221,17 +224,23 @@ impl Host {
 
     /// Advances virtual time by `duration`, even if the clock is paused. Yields to the browser
     /// after every two frame budgets of work, so that the app stays responsive.
-    pub async fn advance_async(&self, duration: Micros) {
+    ///
+    /// # Errors
+    /// Fails if the session reaches a limit first.
+    pub async fn advance_async(&self, duration: Micros) -> Result<(), Refusal> {
         let to = self.now() + duration;
         let guard = self.mark_time_as_advancing();
         loop {
             let deadline = browser::wall_ms() + 2.0 * FRAME_BUDGET_MS;
             while self.now() < to && browser::wall_ms() < deadline {
+                let room = self.read(Session::check_clock);
                 self.advance(self.next_time_step_toward(to));
+                room?;
             }
             if self.now() >= to {
                 drop(guard);
-                return self.show_frame(false);
+                self.show_frame(false);
+                return Ok(());
             }
             self.request_frame();
             browser::sleep_ms(0).await;
@@ -240,9 +249,34 @@ impl Host {
 
     /// Advances virtual time by one chunk, and adapts the chunk size to how long that took.
     pub fn advance(&self, chunk: Micros) {
+        if self.stop_clock_if_at_limit() {
+            return;
+        }
         let start_ms = browser::wall_ms();
         self.inner.session.borrow_mut().advance(chunk);
         self.adapt_chunk_size(browser::wall_ms() - start_ms);
+    }
+
+    pub fn is_clock_at_limit(&self) -> bool {
+        self.read(Session::check_clock).is_err()
+    }
+
+    /// Pauses the clock and says why, if the session has no room for more time. Returns whether it does.
+    fn stop_clock_if_at_limit(&self) -> bool {
+        let Err(refusal) = self.read(Session::check_clock) else {
+            return false;
+        };
+        self.inner.clock.borrow_mut().pause();
+        let text = Diagnostic::Refused(None, refusal.clone()).to_string();
+        let is_said = self
+            .local_lines()
+            .last()
+            .is_some_and(|last| last.line.text == text);
+        if !is_said {
+            self.report_rejected_action(refusal);
+        }
+        self.notify_clock_changed();
+        true
     }
 
     /// Advances to the next whole millisecond if the clock is playing or pausing between lesson

@@ -482,7 +482,8 @@ impl Host {
             | ClockCommand::Now
             | ClockCommand::Fork(_)
             | ClockCommand::Branch(_)
-            | ClockCommand::Rename(..) => {
+            | ClockCommand::Rename(..)
+            | ClockCommand::Delete(_) => {
                 if let Some(action) = navigation_action(&command) {
                     self.navigate(action);
                 }
@@ -505,6 +506,7 @@ pub fn navigation_action(command: &ClockCommand) -> Option<Navigation> {
         ClockCommand::Fork(name) => Navigation::Fork { name },
         ClockCommand::Branch(name) => Navigation::Switch { name },
         ClockCommand::Rename(from, to) => Navigation::RenameBranch { from, to },
+        ClockCommand::Delete(name) => Navigation::DeleteBranch { name },
         _ => return None,
     })
 }

@@ -41,11 +41,10 @@ ui_base::texts! {
             format!("此会话即将{place}。请保存为文件，拖到任意 etcdscope 页面即可打开。")
         };
 
-    history_discarded: &'static str =
-        "To limit memory use, the earlier history was discarded. The cluster keeps running, but \
-         this session can no longer be saved, and you can rewind only through recent requests.",
-        "为限制内存占用，较早的历史已被丢弃。集群继续运行，但此会话无法再保存，\
-         并且只能回退到最近的请求。";
+    recording_full: &'static str =
+        "The recording is full. The cluster keeps running, but only the session up to here is \
+         saved, and you can rewind only through recent requests.",
+        "记录已满。集群继续运行，但只保存到此为止的会话，并且只能回退到最近的请求。";
 
     save: &'static str = "Save file", "保存文件";
 
@@ -91,6 +90,6 @@ pub enum SizeWarning {
     Link,
     /// The session will soon be too large for browser storage.
     BrowserStorage,
-    /// The history has been discarded, so the session can no longer be saved.
-    HistoryDiscarded,
+    /// The recording has ended, so only the session's beginning is saved.
+    RecordingFull,
 }

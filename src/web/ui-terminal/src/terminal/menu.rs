@@ -33,7 +33,9 @@ pub(super) fn render_menu(tools: &ConsoleMenu<'_>) -> Html {
     };
     let script = {
         let host = tools.host.clone();
-        Callback::from(move |_: MouseEvent| host.read(Session::script))
+        Callback::from(move |_: MouseEvent| {
+            host.read(|session| session.without_passwords().script())
+        })
     };
     let find = tools.on_find.reform(|_: MouseEvent| true);
     let (label, copy_label) = (tools.strings.console().menu, tools.strings.console().copy);

@@ -75,7 +75,8 @@ impl CaseRun {
             if config.flags.release == Release::Unnamed {
                 config.flags.release = setup.release;
             }
-            let session = Session::with_settings(config);
+            let mut session = Session::with_settings(config);
+            session.keep_running_past_limits();
             return Ok(Self {
                 session,
                 background: BTreeMap::new(),
@@ -95,7 +96,8 @@ impl CaseRun {
             config.members[0].client_url = "https://127.0.0.1:2379".to_owned();
         }
         let settings = apply_flags(config, &setup.flags)?.with_stalling_cuts(true);
-        let session = Session::ready_with_settings(settings);
+        let mut session = Session::ready_with_settings(settings);
+        session.keep_running_past_limits();
         let mut case_run = Self {
             session,
             background: BTreeMap::new(),

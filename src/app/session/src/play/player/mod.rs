@@ -235,7 +235,7 @@ impl Player {
         rewound.seek(Seek::At(to))?;
         let is_only_script = self.lesson.has_stages() && self.detours(session).inputs.is_empty();
         if rewound.is_in_past() && !(is_only_script && rewound.discard_future_if_single_branch()) {
-            rewound.fork_replacing_oldest()?;
+            rewound.navigate(crate::Navigation::Fork { name: None })?;
         }
         *session = rewound;
         self.postponed.clear();

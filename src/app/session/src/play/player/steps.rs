@@ -167,7 +167,7 @@ impl Player {
     fn leave_the_past(&mut self, session: &mut Session) -> Result<(), Refusal> {
         if session.is_in_past() {
             self.stop();
-            session.fork_replacing_oldest()?;
+            session.navigate(crate::Navigation::Fork { name: None })?;
         }
         Ok(())
     }

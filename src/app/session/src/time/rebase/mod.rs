@@ -385,7 +385,7 @@ impl Session {
     /// to a name that is taken.
     ///
     /// # Errors
-    /// Fails if the session has too many branches.
+    /// Fails if the session has too many branches, or no room for the inputs.
     #[doc(hidden)]
     pub fn adopt_branch(&mut self, rebased: &Self, name: &str) -> Result<(), Refusal> {
         if self.branches.len() >= BRANCHES_MAX {
@@ -404,7 +404,9 @@ impl Session {
             fork.branch = self.current_branch;
         }
         let name = branch.name.clone();
-        self.branches.push(branch);
+        let branches = [&self.branches[..], &[branch]].concat();
+        self.check_branches(&branches)?;
+        self.branches = branches;
         self.format_of_new_inputs = self.format_of_new_inputs.max(rebased.format_of_new_inputs);
         self.navigate(Navigation::Switch { name })
     }
