@@ -39,3 +39,28 @@ test("challenge: the timer starts with the first command, also on another try", 
   await expect(user.page.getByRole("log")).not.toContainText("begun");
   await user.leave();
 });
+
+test("challenge: the verdict and Give up survive a reload and Back", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&task=slow-3" });
+  const { page } = user;
+  const verdict = user.byTestId("verdict");
+  await user.button("Submit").click();
+  await user.button("Give up and show a solution").click();
+  const solution = await verdict.locator("pre").innerText();
+  await page.reload();
+  await expect(verdict).toContainText("Not solved yet");
+  await page.evaluate((commands) => window.etcdscope.run(commands), solution);
+  await user.button("Submit").click();
+  await expect(verdict).toHaveAttribute("data-solved", "true");
+  const solved = await verdict.innerText();
+  expect(solved).toContain("solution");
+  await page.reload();
+  await expect(verdict).toHaveText(solved, { useInnerText: true });
+  await expect(page.getByRole("timer")).toHaveCount(0);
+  await user.button("Try a new variant").click();
+  await expect(verdict).toHaveCount(0);
+  await page.goBack();
+  await expect(verdict).toHaveText(solved, { useInnerText: true });
+  expect(await page.evaluate(() => Object.values(localStorage).join())).not.toContain("task-slow=1");
+  await user.leave();
+});

@@ -127,7 +127,7 @@ const left = async () => {
     hash = window.etcdscope.hash();
     for (let frames = 0; frames < 5; frames += 1) await frame();
   }
-  const link = (await window.etcdscope.link()).replace(/^[^#]*/, "");
+  const link = (await window.etcdscope.link({ branches: true })).replace(/^[^#]*/, "");
   return { hash, link, inputs: window.etcdscope.position().inputs };
 };
 

@@ -1,5 +1,7 @@
 // The Share button of the Learn view.
 
+import { readFile } from "node:fs/promises";
+import { inflateRawSync } from "node:zlib";
 import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
@@ -14,6 +16,10 @@ async function openLink(browser, appUrl, link) {
   const { search, hash } = new URL(link);
   return Learner.open(browser, appUrl, { query: `&${search.slice(1)}${hash}` });
 }
+
+const unpack = (link) => String(inflateRawSync(Buffer.from(link.split("v1,")[1], "base64url")));
+const clipboard = (user) => user.page.evaluate(() => navigator.clipboard.readText());
+const permissions = ["clipboard-read", "clipboard-write"];
 
 const branches = (user) => user.page.evaluate(() => window.etcdscope.branches());
 
@@ -30,6 +36,7 @@ test("share: a link reopens the playground without undone or rewound commands", 
   await sender.button("Undo").click();
   const link = await share(sender);
   await expect(sender.page).not.toHaveURL(/#/);
+  expect(unpack(await sender.page.evaluate(() => window.etcdscope.link()))).not.toContain("rewound");
   await sender.page.getByRole("checkbox", { name: "Include the other branch" }).check();
   await expect(linkField(sender)).not.toHaveValue(link);
   const wholeLink = await linkField(sender).inputValue();
@@ -79,4 +86,54 @@ test("share: a link pasted into the sender's tab stays in the playground", async
   await user.keepDrawing(300);
   await expect(user.tab("Playground")).toHaveAttribute("aria-current", "page");
   await user.leave();
+});
+
+test("share: the dialog lists files, replaces a hidden password and copies on a click", async ({ browser, appUrl }) => {
+  const sender = await Learner.open(browser, appUrl, { query: "&mode=playground", permissions });
+  const { page } = sender;
+  await page.evaluate(() => window.etcdscope.open("etcdscope 9 release=3.7\n5s file notes.txt draft\nend 6s\n"));
+  await sender.button("Play").click();
+  await sender.enter("etcdctl user add root", /Password of root/);
+  await sender.enter("hunter2", /again for confirmation/);
+  await sender.enter("hunter2", /User root created/);
+  await sender.enter("etcdctl user grant-role root root; etcdctl auth enable", /Authentication Enabled/);
+  await sender.enter("etcdctl --user root:hunter2 put a 1", /^OK$/);
+  await page.evaluate(() => navigator.clipboard.writeText("earlier"));
+  const link = await share(sender);
+  await expect(page.getByRole("list", { name: "What is shared" })).toHaveText(/notes\.txt.*password-1/);
+  expect(await clipboard(sender)).toBe("earlier");
+  await sender.button("Copy link").click();
+  await expect.poll(() => clipboard(sender)).toBe(link);
+  expect(unpack(link)).not.toContain("hunter2");
+  await page.getByRole("tab", { name: "Files" }).click();
+  for (const name of ["Save script", "Shell script", "Go program"]) {
+    const download = page.waitForEvent("download");
+    await page.getByRole("link", { name }).click();
+    const text = await readFile(await (await download).path(), "utf8");
+    expect([text.includes("password-1"), text.includes("hunter2")], name).toEqual([true, false]);
+  }
+  await sender.leave();
+
+  const recipient = await openLink(browser, appUrl, `${link}）。`);
+  await recipient.printed(/^OK$/);
+  await expect(recipient.notice()).toContainText("Shared session.");
+  await recipient.leave();
+});
+
+test("share: an old lecture link leaves the query, and a slide's link has no notes", async ({ browser, appUrl }) => {
+  const lecture = "4_text.2.Week+1~nAsk+Ann_text.2.Leases_end";
+  const teacher = await Learner.open(browser, appUrl, { query: `&part=2&lecture=${lecture}` });
+  await expect(teacher.byTestId("slide")).toContainText("Leases");
+  expect(teacher.page.url()).not.toMatch(/Week|Ann/);
+  const link = await share(teacher);
+  expect(`${link.split("#")[0]} ${unpack(link)}`).not.toContain("Ann");
+  await teacher.page.goto(link);
+  await teacher.button("Exit presentation").click();
+  await expect(teacher.byTestId("lecture-notes")).toContainText("Ask Ann");
+  expect(teacher.page.url()).not.toMatch(/Week|Ann/);
+  await teacher.leave();
+
+  const student = await openLink(browser, appUrl, `${link}).`);
+  await expect(student.byTestId("slide")).toContainText("Leases");
+  await student.leave();
 });

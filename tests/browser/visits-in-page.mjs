@@ -41,7 +41,7 @@ export async function compare(run, told, count) {
       door.seek({ time: it.time, events: it.events, inputs: it.inputs });
       look(`at event ${it.events} of ${it.branch}`, it.hash);
     }
-    const again = await door.link();
+    const again = await door.link({ branches: true });
     await door.open(again);
     const last = moments.at(-1);
     if (last) look("shared again", last.hash);

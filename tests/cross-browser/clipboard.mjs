@@ -46,17 +46,21 @@ async function selectTab(page, name) {
   await page.until(() => !document.querySelector("#share [role=status]").textContent);
 }
 
+async function openShareDialog(page) {
+  await page.click("button", "Share");
+  await page.until(() => Boolean(document.getElementById("share-link")));
+}
+
 async function share(page, base) {
   await open(page, `${base}?mode=workbench&lang=en`);
   await page.run(() => window.etcdscope.exec("etcdctl put 你好 world"));
-  const copied = await copyWith(page, "button", "Share", /^Link copied/);
+  await openShareDialog(page);
+  const copied = await copyWith(page, "#share button", "Copy link", /^Link copied/);
   assert.match(copied, /#v1,/);
   assert.equal(copied, await page.run(() => document.getElementById("share-link").value));
 
   await selectTab(page, "Files");
   assert.match(await copyWith(page, "#share button", "Copy as script", /^Script copied/), /put 你好 world/);
-  await selectTab(page, "Link");
-  assert.equal(await copyWith(page, "#share button", "Copy link", /^Link copied/), copied);
 }
 
 async function homework(page, base) {
@@ -74,8 +78,7 @@ async function withoutClipboardApi(page, base) {
     await window.etcdscope.exec("etcdctl put a 1");
     Object.defineProperty(navigator, "clipboard", { value: undefined });
   });
-  await page.click("button", "Share");
-  await page.until(statuses);
+  await openShareDialog(page);
   await selectTab(page, "Files");
   assert.match(await copyWith(page, "#share button", "Copy as script", /^Script copied/), /put a 1/);
 }
@@ -92,7 +95,7 @@ async function linkTooLong(page, base) {
 }
 
 export const clipboardVisits = [
-  ["clipboard: Share, Copy link and Copy as script copy", share],
+  ["clipboard: Copy link and Copy as script copy", share],
   ["clipboard: the homework link is copied", homework],
   ["clipboard: a script is copied without the Clipboard API", withoutClipboardApi],
   ["clipboard: a link that is too long leaves it unchanged", linkTooLong],

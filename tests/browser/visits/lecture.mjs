@@ -117,7 +117,7 @@ async function editedPlan(browser, base) {
   assert.deepEqual(await violations(page), []);
 
   await page.goto(link.slice(0, -4));
-  assert.match(await teacher.byTestId("lecture-error").innerText(), /cut off/);
+  await page.getByText("This lecture link is cut off").first().waitFor();
   await teacher.leave();
 }
 
@@ -139,6 +139,7 @@ async function ownParts(browser, base) {
   await teacher.button("Copy lecture link").click();
   await page.getByRole("button", { name: /Copied/ }).waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
+  const homework = await teacher.byTestId("lecture-notes").getByText("homework=custom").textContent();
   await teacher.chooseFromMenu("My work");
   await teacher.byTestId("work-lecture").waitFor();
   assert.deepEqual(await teacher.byTestId("work-lecture").locator(".text-label").allInnerTexts(), ["Week 1"]);
@@ -168,6 +169,8 @@ async function ownParts(browser, base) {
   await other.page.getByLabel("Parts of the lecture").selectOption("3");
   await other.page.locator(".qr").waitFor();
   assert.ok((await other.page.locator(".qr").boundingBox()).height > 0.7 * other.page.viewportSize().height);
+  await other.button("Exit presentation").click();
+  assert.equal(await other.byTestId("lecture-notes").getByText("homework=custom").textContent(), homework);
   await other.leave();
 }
 

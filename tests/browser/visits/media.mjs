@@ -117,6 +117,7 @@ async function sharedInAFrame(browser, base) {
   await page.goto(`${base}post`);
   const frame = page.frameLocator("iframe");
   await frame.getByRole("button", { name: "Share", exact: true }).click();
+  await frame.getByRole("button", { name: "Copy link" }).click();
   const status = frame.getByRole("dialog").getByRole("status");
   await status.getByText(/./).waitFor();
   assert.equal(await status.innerText(), "Link copied.");

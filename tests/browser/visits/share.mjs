@@ -32,7 +32,8 @@ async function linkAndBack(browser, base) {
   const link = await field.inputValue();
   const dialog = visitor.page.getByRole("dialog", { name: "Share this session" });
   assert.match(await dialog.innerText(), /2 commands, 1 branch\. Current time: \d+:\d\d\.\d+\. \d+ characters\./);
-  assert.equal(visitor.page.url(), link, "the address carries it");
+  await visitor.button("Copy link").click();
+  await visitor.page.waitForURL(link);
   assert.equal(await visitor.page.evaluate(() => window.etcdscope.link()), link);
   await visitor.page.keyboard.press("Escape");
 
@@ -122,12 +123,15 @@ async function damaged(browser, base) {
     [link.slice(0, -20), /./, /incomplete or corrupted/],
     ["#main", /does not contain a session/, /^$/],
     ["+1 $ put a 1\n+1 nobody ^C\n", /line 2: there is no shell named nobody/, /line 2 of the shared session/],
+    ["+5x0 $ put a 1\n", /line 1: \+5x0 is not a valid time/, /line 1 .*: \+5x0 is not a valid time/],
     ["+1 dance\n", /line 1: expected an action/, /line 1 of the shared session/],
   ]) {
     assert.match(await fails(address), wanted, address);
     assert.match((await notice(visitor)).trim(), said, address);
     assert.equal(await visitor.hash(), hash, "the visit stays");
   }
+  assert.equal(await fails("etcdscope 9 release=3.7\n5s $ etcdctl put b hel"), "opened");
+  await visitor.notice().getByText("may have been cut off at line 2").waitFor();
   await visitor.button(visitor.names.language).click();
   await fails("#v9,AAAA");
   assert.match(await notice(visitor), /此链接使用 v9 格式/);

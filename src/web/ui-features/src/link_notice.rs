@@ -52,6 +52,7 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
         OpenStatus::Opening(percent) => (strings.opening)(percent),
         OpenStatus::Opened(ReplayOutcome::StoppedAtLine(line)) => (strings.partly_replayed)(line),
         OpenStatus::Opened(ReplayOutcome::LacksRelease) => strings.lacks_release.to_owned(),
+        OpenStatus::Opened(ReplayOutcome::Unfinished(line)) => (strings.unfinished)(line),
         OpenStatus::UnusableSettings(problems) => {
             let problems: Vec<String> = problems
                 .iter()
@@ -67,7 +68,9 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
         | OpenStatus::CustomSettings
         | OpenStatus::Counterexample
         | OpenStatus::DatabaseCopy => opened.to_owned(),
-        OpenStatus::Failed(error, _) => return Some((link_error_message(strings, &error), true)),
+        OpenStatus::Failed(error, _) => {
+            return Some((link_error_message(strings, language, &error), true));
+        }
         OpenStatus::ViewerUnavailable => return Some((unread.to_owned(), true)),
         OpenStatus::PictureDialogUnavailable => return Some((no_dialog.to_owned(), true)),
         OpenStatus::DownloadFailed => return Some((missing.to_owned(), true)),
@@ -75,12 +78,18 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
     Some((text, false))
 }
 
-fn link_error_message(strings: &crate::i18n::share::Share, error: &LinkError) -> String {
+fn link_error_message(
+    strings: &crate::i18n::share::Share,
+    language: ui_base::i18n::Language,
+    error: &LinkError,
+) -> String {
     match error {
         LinkError::Version(version) => (strings.version)(version),
         LinkError::Letters | LinkError::Packing => strings.damaged.to_owned(),
         LinkError::TooLong => strings.too_large.to_owned(),
-        LinkError::Script(ScriptError { line, .. }) => (strings.bad_line)(*line),
+        LinkError::Script(ScriptError { line, why }) => {
+            (strings.bad_line)(*line, &language.localize(why))
+        }
     }
 }
 

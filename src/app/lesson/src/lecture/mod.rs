@@ -1,5 +1,5 @@
-//! A lecture: a list of lessons, puzzles and slides that a clicker plays in order. Its text form is the
-//! value of a URL parameter, and is described in `src/app/session/README.md`.
+//! A lecture: a list of lessons, puzzles and slides that a clicker plays in order. Its text form is
+//! described in `src/app/session/README.md`.
 
 mod built_in;
 
@@ -34,6 +34,12 @@ pub enum Content {
     Playground,
     /// A slide with the link that assigns this lesson.
     Homework(String),
+    /// A slide with a finished homework link. A lecture's link has this instead of an [`OwnPart::Assignment`],
+    /// whose exercise has the solution.
+    Assigned {
+        title: String,
+        link: String,
+    },
     /// The item with this name in the teacher's saved work.
     Own(OwnPart, String),
 }
@@ -72,7 +78,7 @@ fn unescape(text: &str) -> String {
 pub struct Part {
     pub minutes: u32,
     pub content: Content,
-    /// The teacher's private notes, which are never projected.
+    /// The teacher's private notes, which are neither projected nor put in a link.
     pub notes: String,
 }
 
@@ -109,11 +115,11 @@ impl Lecture {
     /// # Errors
     /// Fails if the text is incomplete, or names content that does not exist.
     pub fn parse(text: &str) -> Result<Self, LectureError> {
-        let has_notes = text.starts_with("4_");
+        let has_notes = text.starts_with("4_") || text.starts_with("5_");
         let parts = match LECTURES.iter().find(|(name, _)| *name == text) {
             Some((_, parts)) => parts,
             None => match text.split_once('_') {
-                Some(("1" | "2" | "4", rest)) => {
+                Some(("1" | "2" | "4" | "5", rest)) => {
                     rest.strip_suffix("_end").ok_or(LectureError::Incomplete)?
                 }
                 _ => return Err(LectureError::Unknown),
@@ -133,6 +139,23 @@ impl Lecture {
         Ok(Self {
             parts: parts.collect::<Result<_, _>>()?,
         })
+    }
+
+    /// Whether `other` is this lecture, or what a link holds of it.
+    pub fn is_original_of(&self, other: &Self) -> bool {
+        let is_same = |(own, other): (&Part, &Part)| {
+            let is_assigned = matches!(
+                (&own.content, &other.content),
+                (
+                    Content::Own(OwnPart::Assignment, _),
+                    Content::Assigned { .. }
+                )
+            );
+            own.minutes == other.minutes
+                && (is_assigned || own.content == other.content)
+                && (other.notes.is_empty() || own.notes == other.notes)
+        };
+        self.parts.len() == other.parts.len() && self.parts.iter().zip(&other.parts).all(is_same)
     }
 
     /// Returns the planned minutes before the part with this index.
@@ -175,6 +198,13 @@ impl Part {
             ),
             "playground" if rest.is_empty() => Content::Playground,
             "homework" if is_in_course(rest) => Content::Homework(rest.to_owned()),
+            "assigned" => {
+                let (link, title) = rest.split_once('\n')?;
+                Content::Assigned {
+                    title: unescape(title),
+                    link: unescape(link),
+                }
+            }
             _ => Content::Own(
                 OwnPart::ALL
                     .into_iter()
@@ -216,6 +246,7 @@ impl fmt::Display for Lecture {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // Earlier releases can open a lecture that needs nothing of a later version. Version 3 is a reference.
         let version = |part: &Part| match part.content {
+            Content::Assigned { .. } => 5,
             _ if !part.notes.is_empty() => 4,
             Content::Own(..) => 2,
             _ => 1,
@@ -252,6 +283,9 @@ impl fmt::Display for Part {
             Content::Text(text) => write!(f, "text.{minutes}.{}", escape(text)),
             Content::Playground => write!(f, "playground.{minutes}"),
             Content::Homework(name) => write!(f, "homework.{minutes}.{name}"),
+            Content::Assigned { title, link } => {
+                write!(f, "assigned.{minutes}.{}\n{}", escape(link), escape(title))
+            }
         }?;
         match notes.is_empty() {
             true => Ok(()),
@@ -298,6 +332,25 @@ mod tests {
             "4_text.2.a~tnb~nask ~tn~uend 租约_playground.5~npause_end"
         );
         assert_eq!(Lecture::parse(&text), Ok(lecture));
+    }
+
+    #[test]
+    fn copy_with_a_homework_link_needs_version_5_and_is_recognized() {
+        let parse = |text| Lecture::parse(text).expect("a lecture");
+        let own = parse("4_text.2.A~nmine_assignment.1.draft_end");
+        let text = "5_text.2.A_assigned.1.https://a.b/?homework=custom~u1\nLocks_end";
+        let (title, link) = (
+            "Locks".to_owned(),
+            "https://a.b/?homework=custom_1".to_owned(),
+        );
+        assert_eq!(
+            parse(text).parts[1].content,
+            Content::Assigned { title, link }
+        );
+        assert_eq!(parse(text).to_string(), text);
+        assert!(own.is_original_of(&parse(text)));
+        assert!(!own.is_original_of(&parse("4_text.2.A~nolder_assignment.1.draft_end")));
+        assert!(!own.is_original_of(&parse("2_text.2.B_assignment.1.draft_end")));
     }
 
     #[test]

@@ -57,7 +57,8 @@ impl Props {
         if sessions.is_empty() || self.lesson.has_stages() {
             sessions.push(host.read(Session::clone));
         }
-        Some(sessions)
+        let to_send = |session: &Session| session.without_passwords().into_owned();
+        Some(sessions.iter().map(to_send).collect())
     }
 
     /// Replays and grades the student's work, as the grade book will.

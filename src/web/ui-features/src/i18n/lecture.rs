@@ -15,12 +15,24 @@ ui_base::texts! {
     own_exercise: &'static str = "Create an exercise", "自己出题";
     plan: &'static str = "Lecture plan", "讲座计划";
     about: &'static str =
-        "A clicker plays these parts from start to end. Your changes are saved in My work. To present on another computer, copy the link.",
-        "只用翻页笔就能从头讲到尾。修改会保存到“我的作品”。要在别的电脑上演示，请复制链接。";
+        "A clicker plays these parts from start to end. Your changes are saved in My work. The link is for students or another computer, and leaves out your notes.",
+        "只用翻页笔就能从头讲到尾。修改会保存到“我的作品”。链接可以发给学生或在别的电脑上打开，其中不含你的备注。";
     edit: &'static str = "Plan and notes", "计划与讲义";
     present: &'static str = "Present", "开始演示";
     present_from: &'static str = "Present from here", "从这里开始演示";
     copy_link: &'static str = "Copy lecture link", "复制讲座链接";
+    link_has_slides: &'static str =
+        "The link has every slide with its answer, but not your private notes.",
+        "链接包含每张幻灯片及其答案，但不含你的私人备注。";
+    link_has_exercise: fn(&str) -> String =
+        |title| format!("It has the exercise “{title}”, with its solution."),
+        |title| format!("包含题目“{title}”及其解法。");
+    link_has_homework: fn(&str) -> String =
+        |title| format!("It has the link to the homework “{title}”."),
+        |title| format!("包含作业“{title}”的链接。");
+    link_has_demo: fn(&str) -> String =
+        |title| format!("It has the demonstration “{title}”, with stand-ins for any hidden passwords."),
+        |title| format!("包含演示“{title}”，其中隐藏输入的密码会被替换。");
     print: &'static str = "Print notes", "打印讲义";
     notes: &'static str = "Speaker notes", "讲义";
     parts: &'static str = "Parts of the lecture", "讲座的各个部分";
@@ -55,7 +67,7 @@ ui_base::texts! {
         "已回到演示。课堂上输入的命令保留在另一条时间线里，可在底部的时间栏里切换。";
     own_notes: &'static str = "Your notes", "你的备注";
     add_notes: &'static str = "Add private notes", "添加私人备注";
-    own_notes_help: &'static str = "Private notes: printed with the speaker notes, and never projected", "私人备注：随讲义打印，不会出现在投影上";
+    own_notes_help: &'static str = "Private notes: printed with the speaker notes, and never projected or shared", "私人备注：随讲义打印，不会出现在投影或链接里";
     missing_part: &'static str = "Missing part", "缺失的部分";
     missing_help: &'static str =
         "This part was deleted, has an error, or is in another browser's My work. There, use “Copy lecture link”, which includes it.",

@@ -135,9 +135,37 @@ ui_base::texts! {
         },
         |length| format!("链接长达 {length} 个字符，无法粘贴。请改为分享脚本。");
 
-    history_discarded: &'static str =
-        "This session can no longer be shared, because its earliest history has been discarded.",
-        "此会话最早的历史记录已被丢弃，因此无法再分享。";
+    /// The name of the list of what a link holds, and its items.
+    contents: &'static str = "What is shared", "分享的内容";
+    has_files: fn(&[String]) -> String =
+        |names| format!("Files, even if you deleted them: {}.", names.join(", ")),
+        |names| format!("文件（包括已删除的）：{}。", names.join("、"));
+    file_versions: fn(&str, usize) -> String =
+        |name, count| format!("{name} (all {count} versions)"),
+        |name, count| format!("{name}（全部 {count} 个版本）");
+    names_files: fn(&[String]) -> String =
+        |names| format!("Only the name, size and checksum of: {}.", names.join(", ")),
+        |names| format!("只含名称、大小和校验和：{}。", names.join("、"));
+    has_later_commands: fn(usize) -> String =
+        |count| match count {
+            1 => "The command after the moment that you rewound to.".to_owned(),
+            _ => format!("The {count} commands after the moment that you rewound to."),
+        },
+        |count| format!("回退到的时刻之后的 {count} 条命令。");
+    has_requests: fn(usize) -> String =
+        |count| format!("The requests of external clients ({count}), with their keys and values."),
+        |count| format!("外部客户端的 {count} 个请求，包括其中的 key 和值。");
+    has_stand_ins: &'static str =
+        "Stand-ins such as password-1, instead of the passwords that the console hid.",
+        "控制台隐藏的密码已替换为 password-1 这样的代用密码。";
+    has_password: &'static str =
+        "A real password, because a command spells it out and the results depend on it.",
+        "一个真实的密码：某条命令写出了它，而且结果依赖于它。";
+    has_beginning: &'static str =
+        "Only the beginning of the session, because its recording is full.",
+        "记录已满，因此只含会话的开头部分。";
+    show_script: &'static str = "Read everything that is shared", "查看分享的全部内容";
+    script_text: &'static str = "Shared script", "分享的脚本";
 
     /// The progress message while a shared session loads. Takes the percentage.
     opening: fn(u64) -> String =
@@ -187,10 +215,15 @@ ui_base::texts! {
         "The session in this link is too large to open. Ask the sender for a shorter session.",
         "此链接中的会话太大，无法打开。请让对方分享更短的会话。";
 
-    /// The error for a script that can't be replayed. Takes the number of the first invalid line.
-    bad_line: fn(usize) -> String =
-        |line| format!("Couldn't replay line {line} of the shared session's script."),
-        |line| format!("无法重放分享的会话脚本的第 {line} 行。");
+    /// The error for a script that can't be replayed. Takes the number of the first invalid line, and the reason.
+    bad_line: fn(usize, &str) -> String =
+        |line, why| format!("Couldn't replay line {line} of the shared session's script: {why}."),
+        |line, why| format!("无法重放分享的会话脚本的第 {line} 行：{why}。");
+
+    /// The notice for a script without an `end` line. Takes the number of its last line.
+    unfinished: fn(usize) -> String =
+        |line| format!("This script has no end line, so it may have been cut off at line {line}. If it is complete, add a last line such as: end +1000"),
+        |line| format!("这个脚本没有 end 行，可能在第 {line} 行被截断了。如果它是完整的，请在末尾加一行，例如：end +1000");
 
     /// The button that replays the script up to its first invalid line.
     open_up_to: fn(usize) -> String =

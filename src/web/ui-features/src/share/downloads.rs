@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::panel::SharedSession;
+use super::shared_session::SharedSession;
 use crate::i18n::FeatureStrings as _;
 use session::{Session, view::ExportError};
 use ui_base::{
@@ -57,7 +57,7 @@ pub(super) fn render_export_links(
     let links = ExportFormat::ALL.map(|(export_format, file_name)| {
         let (shared, on_status) = (shared.clone(), on_status.clone());
         let onclick = Callback::from(move |event: MouseEvent| {
-            match export_format.generate(&shared.session, strings) {
+            match export_format.generate(&shared.included, strings) {
                 Ok(bytes) => {
                     browser::download_bytes_on_click(&event, &bytes);
                     on_status.emit(String::new());

@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use super::panel::SharedSession;
+use super::shared_session::SharedSession;
 use crate::i18n::FeatureStrings as _;
 use ui_base::i18n::Strings;
 
@@ -17,7 +17,7 @@ pub(super) fn render_embed_files_checkbox(
     regenerate: &Callback<SharedSession>,
     strings: &'static Strings,
 ) -> Html {
-    let script = shared.included().to_script();
+    let script = shared.included.to_script();
     let borrowed = script.iter().flat_map(|script| script.borrowed_files());
     let borrowed: Vec<_> = borrowed
         .map(|file| (file.path.clone(), file.size))
@@ -29,10 +29,9 @@ pub(super) fn render_embed_files_checkbox(
     let names: Vec<String> = borrowed.into_iter().map(|(name, _)| name).collect();
     let (current, regenerate) = (shared.clone(), regenerate.clone());
     let onchange = Callback::from(move |_: Event| {
-        regenerate.emit(SharedSession {
-            embeds_files: !current.embeds_files,
-            ..current.clone()
-        });
+        let mut toggled = current.clone();
+        toggled.embeds_files ^= true;
+        regenerate.emit(toggled);
     });
     html! {
         <label class="inline">

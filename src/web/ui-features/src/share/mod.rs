@@ -2,17 +2,21 @@
 //!
 //! A link has the form `#v1,…`, as described in `session::link`. Its content is only ever replayed
 //! in the simulation and displayed as text. It never replaces the user's own session.
+//! Whatever goes to other people is made from `Session::without_passwords`.
 
 mod class;
+mod contents;
 mod downloads;
 mod files;
 mod lesson_links;
 mod offline;
 mod panel;
 mod report;
+mod shared_session;
 mod view;
 
 pub(crate) use class::QrCodeButton;
+pub(crate) use contents::{describe_files, render_contents};
 pub use offline::ID as OFFLINE;
 pub(crate) use offline::OfflineDialog;
 pub use panel::ShareButton;
@@ -31,27 +35,24 @@ use ui_base::{
     platform::{compression, route::Route},
 };
 use ui_host::host::{
-    Host,
+    Host, Session,
     links::{self, open_link},
 };
 
-/// Returns a URL that contains the current session. Returns `None` if the browser cannot compress
-/// data, the start of the session has been discarded, or the app has no shareable URL.
-pub async fn session_link(host: &Host) -> Option<String> {
-    url_for_payload(link_payload(host)).await
+/// Returns a URL that contains the active session, and its other branches if `has_all_branches` is set.
+/// Returns `None` if the browser cannot compress data, or the app has no shareable URL.
+pub async fn session_link(host: &Host, has_all_branches: bool) -> Option<String> {
+    let session = host.read(match has_all_branches {
+        true => Session::clone,
+        false => Session::without_other_branches,
+    });
+    link_to(&session, &links::link_question(host)).await
 }
 
-/// Returns the uncompressed content of a link to the current moment, or `None` if the start of the
-/// session has been discarded.
-pub(crate) fn link_payload(host: &Host) -> Option<Vec<u8>> {
-    let question = links::link_question(host);
-    host.read(|session| session.link_payload(&question))
-}
-
-/// Returns the app's URL with the compressed `payload` in its fragment. Returns `None` if there is
-/// no payload, compression fails, or the app has no shareable URL.
-pub(crate) async fn url_for_payload(payload: Option<Vec<u8>>) -> Option<String> {
-    let fragment = fragment(&compression::deflate(&payload?).await?);
+/// Like [`session_link`], for all branches of any session.
+pub(crate) async fn link_to(session: &Session, question: &str) -> Option<String> {
+    let payload = session.without_passwords().link_payload(question)?;
+    let fragment = fragment(&compression::deflate(&payload).await?);
     Some(format!("{}#{fragment}", share_url::public_base_url()?))
 }
 

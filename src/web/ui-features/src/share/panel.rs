@@ -1,19 +1,18 @@
 //! The Share button and its dialog, which offers the session as a link or a script. Everything in
 //! the dialog reflects the moment when it was opened, although the simulation keeps running.
 
-use std::rc::Rc;
-
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{
     class::{ClassroomOptions, QrCodeButton},
+    contents::render_contents,
     downloads, files,
     lesson_links::render_lesson_links,
+    shared_session::SharedSession,
     view::SharedView,
 };
 use crate::{i18n::FeatureStrings as _, save_picture, share_url};
-use session::{link::fragment, script::Style};
 use ui_base::{
     components::{Button, Dialog, Field, IconButton, Tabs, Target, Variant},
     drawing::{formatting::format_clock_time, icon::Glyph},
@@ -22,7 +21,6 @@ use ui_base::{
         announce::Announcement,
         browser,
         clipboard::{self, PendingCopy},
-        compression,
         route::{Route, Screen, history},
     },
 };
@@ -42,67 +40,6 @@ const SAFE_LINK_LENGTH: usize = 2_000;
 /// The maximum number of characters in a link. Too many services reject longer ones.
 pub(super) const MAX_LINK_LENGTH: usize = 16_000;
 
-/// A copy of the session, taken when the Share dialog opened.
-#[derive(Clone, Debug)]
-pub(super) struct SharedSession {
-    pub(super) session: Rc<Session>,
-    /// Whether the link and the script include the contents of the session's external files.
-    pub(super) embeds_files: bool,
-    /// Whether they include the other branches, which hold the commands that the user rewound.
-    pub(super) has_all_branches: bool,
-    pub(super) view: SharedView,
-    /// The lines of the script that reopen the comparison with an edited command.
-    pub(super) edit: String,
-}
-
-impl PartialEq for SharedSession {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.session, &other.session)
-            && (self.embeds_files, self.has_all_branches)
-                == (other.embeds_files, other.has_all_branches)
-    }
-}
-
-impl SharedSession {
-    /// Returns the part of the session that the user chose to share.
-    pub(super) fn included(&self) -> Rc<Session> {
-        match self.has_all_branches {
-            true => self.session.clone(),
-            false => Rc::new(self.session.without_other_branches()),
-        }
-    }
-
-    /// Returns the link, or `None` if there can be none.
-    pub(super) async fn link(&self, question: &str) -> Option<String> {
-        let url = self.view.url()?;
-        if self.view.is_page() {
-            return Some(url);
-        }
-        let script = self.serialize(question, Style::Short)?;
-        // A script starts with its version, and ends with its hash.
-        let script = script.replacen('\n', &format!("\n{}", self.edit), 1);
-        Some(format!(
-            "{url}#{}",
-            fragment(&compression::deflate(script.as_bytes()).await?)
-        ))
-    }
-
-    /// Serializes the session as a script in the given style. Returns `None` if the start of the
-    /// session has been discarded.
-    fn serialize(&self, selection: &str, style: Style) -> Option<String> {
-        let mut saved = self.included().to_script()?.with_selection(selection);
-        if self.embeds_files {
-            saved = saved.with_files_inlined();
-        }
-        Some(saved.to_text(style))
-    }
-
-    fn readable_script(&self) -> String {
-        let text = self.serialize("", Style::Readable);
-        text.unwrap_or_else(|| self.included().script())
-    }
-}
-
 /// The state of the Share dialog.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct DialogState {
@@ -111,6 +48,10 @@ struct DialogState {
     /// The URL to share, or an empty string if there is none.
     link: String,
     summary: String,
+    /// What the link holds that the screen may not show.
+    contents: Vec<String>,
+    /// The script in the link, for the user to read. Empty if there is no usable link to a session.
+    script: AttrValue,
     /// The status message for the last action, such as "Link copied."
     status: String,
     /// Counts status updates, so that screen readers announce a repeated message again.
@@ -118,6 +59,15 @@ struct DialogState {
 }
 
 impl DialogState {
+    /// Whether there is a link that is short enough to paste. A lecture has its own limit, because it has no script.
+    fn has_usable_link(&self) -> bool {
+        let is_page = self
+            .shared
+            .as_ref()
+            .is_some_and(|shared| shared.view.is_page());
+        !self.link.is_empty() && (is_page || self.link.len() <= MAX_LINK_LENGTH)
+    }
+
     /// Returns a copy of the state with a new status message.
     fn with_status(&self, status: String) -> Self {
         Self {
@@ -144,7 +94,7 @@ pub struct Props {
 /// any disabled rules.
 fn summarize_session(session: &Session, strings: &'static Strings) -> String {
     let Some(script) = session.to_script() else {
-        return strings.share().history_discarded.to_owned();
+        return String::new();
     };
     let (commands, branches) = (script.command_count(), script.branches.len());
     let summary = (strings.share().summary)(
@@ -172,49 +122,56 @@ fn report_copy(is_copied: bool, success_message: &str, strings: &'static Strings
     strings.share().clipboard_blocked.to_owned()
 }
 
-/// Generates the link and returns the new dialog state. A link that is short enough is copied to
-/// the clipboard. With `Mode::Workbench` it also goes into the address bar, which otherwise names the screen.
-async fn create_and_copy_link(
-    host: Host,
-    shared: SharedSession,
-    pending: PendingCopy,
-    strings: &'static Strings,
-) -> DialogState {
+/// Generates the link and returns the new dialog state.
+async fn create_link(host: &Host, shared: SharedSession, strings: &'static Strings) -> DialogState {
+    let link = shared
+        .link(host, &link_question(host))
+        .await
+        .unwrap_or_default();
     let (page_summary, local_page) = (strings.share().page_summary, strings.share().local_page);
-    let summary = match shared.view {
-        SharedView::Page(_) => match shared.view.url() {
-            None => local_page.to_owned(),
-            Some(url) if share_url::is_local(&url) => format!("{page_summary} {local_page}"),
-            Some(_) => page_summary.to_owned(),
-        },
-        _ => summarize_session(&shared.included(), strings),
+    let (is_page, url) = (shared.view.is_page(), shared.view.url());
+    let summary = match &url {
+        _ if !is_page => summarize_session(&shared.included, strings),
+        None => local_page.to_owned(),
+        Some(_) if link.is_empty() => strings.lecture().no_link.to_owned(),
+        Some(url) if share_url::is_local(url) => format!("{page_summary} {local_page}"),
+        Some(_) => page_summary.to_owned(),
     };
-    let link = shared.link(&link_question(&host)).await.unwrap_or_default();
-    let is_usable = !link.is_empty() && link.len() <= MAX_LINK_LENGTH;
-    let status = if is_usable {
-        // Under `etcdscope-serve`, the link leads to another site.
-        let is_in_address_bar =
-            shared.view == SharedView::Workbench && link.starts_with(&Route::default().url());
-        if is_in_address_bar {
-            history::update(|_| Route::parse(&link));
-        }
-        report_copy(
-            pending.finish(&link).await,
-            (strings.share().copied)(is_in_address_bar && !browser::is_in_iframe()),
-            strings,
-        )
-    } else if shared.view.url().is_none() && !shared.view.is_page() {
-        strings.share().local.to_owned()
-    } else {
-        String::new()
-    };
+    let has_script = !is_page && (1..=MAX_LINK_LENGTH).contains(&link.len());
     DialogState {
+        contents: shared.contents(strings),
+        script: if has_script {
+            shared.readable_script().into()
+        } else {
+            AttrValue::default()
+        },
+        status: if url.is_none() && !is_page {
+            strings.share().local.to_owned()
+        } else {
+            String::new()
+        },
         shared: Some(shared),
         link,
         summary,
-        status,
         status_count: 0,
     }
+}
+
+/// Copies the link, and returns the status message. With `Mode::Workbench` the link also goes into the
+/// address bar, which otherwise names the screen.
+async fn copy_link(state: &DialogState, pending: PendingCopy, strings: &'static Strings) -> String {
+    let is_workbench = |shared: &SharedSession| shared.view == SharedView::Workbench;
+    // Under `etcdscope-serve`, the link leads to another site.
+    let is_in_address_bar = state.shared.as_ref().is_some_and(is_workbench)
+        && state.link.starts_with(&Route::default().url());
+    if is_in_address_bar {
+        history::update(|_| Route::parse(&state.link));
+    }
+    report_copy(
+        pending.finish(&state.link).await,
+        (strings.share().copied)(is_in_address_bar && !browser::is_in_iframe()),
+        strings,
+    )
 }
 
 /// The Share button, together with the dialog that it opens.
@@ -225,10 +182,8 @@ pub fn ShareButton(props: &Props) -> Html {
     let regenerate = {
         let (host, state) = (host.clone(), state.setter());
         Callback::from(move |shared: SharedSession| {
-            let (host, state, pending) = (host.clone(), state.clone(), PendingCopy::start());
-            spawn_local(async move {
-                state.set(create_and_copy_link(host, shared, pending, strings).await);
-            });
+            let (host, state) = (host.clone(), state.clone());
+            spawn_local(async move { state.set(create_link(&host, shared, strings).await) });
         })
     };
     let onclick = {
@@ -237,13 +192,11 @@ pub fn ShareButton(props: &Props) -> Html {
         Callback::from(move |_: MouseEvent| {
             tab.set(0);
             state.set(DialogState::default());
-            regenerate.emit(SharedSession {
-                session: Rc::new(host.read(Session::clone)),
-                embeds_files: false,
-                has_all_branches: false,
-                view: view.clone(),
-                edit: host.edit_for_script(),
-            });
+            regenerate.emit(SharedSession::new(
+                &host,
+                view.clone(),
+                host.edit_for_script(),
+            ));
         })
     };
     let is_page = state
@@ -298,9 +251,9 @@ fn render_link_tab(
     };
     let field = render_link_field(host, state, strings);
     if shared.view.is_page() {
-        return html! { <><p>{ &state.summary }</p>{ field }if !link.is_empty() { <QrCodeButton words={strings} {link} /> }</> };
+        return html! { <><p>{ &state.summary }</p>{ render_contents(&state.contents, strings) }{ field }if !link.is_empty() { <QrCodeButton words={strings} {link} /> }</> };
     }
-    let is_usable = (1..=MAX_LINK_LENGTH).contains(&link.len());
+    let is_usable = state.has_usable_link();
     let note = match share_url::is_local(&link) {
         true => strings.share().local,
         false => strings.share().link_note,
@@ -310,7 +263,14 @@ fn render_link_tab(
             if is_usable { <p>{ note }</p> }
             { field }
             <p class={is_usable.then_some("text-caption")}>{ &state.summary }{ " " }{ link_length_message(link.len(), strings) }</p>
+            { render_contents(&state.contents, strings) }
             { render_contents_checkboxes(shared, regenerate, strings) }
+            if is_usable {
+                <details>
+                    <summary class="text-caption">{ strings.share().show_script }</summary>
+                    <Field><textarea rows="6" readonly={true} lang="en" aria-label={strings.share().script_text} value={state.script.clone()} /></Field>
+                </details>
+            }
             if !link.is_empty() {
                 <ClassroomOptions host={host.clone()} words={strings} {link}
                     remake={make_link_refresh_callback(regenerate.clone(), shared)}
@@ -341,6 +301,7 @@ fn render_files_tab(
     html! {
         <>
             <p>{ strings.share().script_note }</p>
+            { render_contents(&state.contents, strings) }
             { render_contents_checkboxes(shared, regenerate, strings) }
             { render_script_buttons(shared, state, strings) }
             { downloads::render_export_links(shared, strings, &make_status_setter(state)) }
@@ -387,12 +348,9 @@ fn render_branches_checkbox(
     regenerate: &Callback<SharedSession>,
     strings: &'static Strings,
 ) -> Option<Html> {
-    let others = shared.session.branch_names().len() - 1;
-    let toggled = SharedSession {
-        has_all_branches: !shared.has_all_branches,
-        ..shared.clone()
-    };
-    let onchange = regenerate.reform(move |_: Event| toggled.clone());
+    let (others, current) = (shared.other_branch_count(), shared.clone());
+    let onchange =
+        regenerate.reform(move |_: Event| current.with_all_branches(!current.has_all_branches));
     (others > 0).then(|| {
         html! {
             <label class="inline">
@@ -439,22 +397,20 @@ fn render_link_field(
     state: &UseStateHandle<DialogState>,
     strings: &'static Strings,
 ) -> Html {
-    let Some(shared) = state.shared.clone().filter(|_| !state.link.is_empty()) else {
+    let Some(shared) = state.shared.clone().filter(|_| state.has_usable_link()) else {
         return Html::default();
     };
-    if state.link.len() > MAX_LINK_LENGTH {
-        return Html::default();
-    }
     let (host, dialog) = (host.clone(), state.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         let (host, shared, dialog) = (host.clone(), shared.clone(), dialog.clone());
         let pending = PendingCopy::start();
         spawn_local(async move {
-            let state = create_and_copy_link(host, shared, pending, strings).await;
-            dialog.set(DialogState {
-                status_count: dialog.status_count + 1,
-                ..state
-            });
+            let mut state = create_link(&host, shared, strings).await;
+            if state.has_usable_link() {
+                state.status = copy_link(&state, pending, strings).await;
+            }
+            state.status_count = dialog.status_count + 1;
+            dialog.set(state);
         });
     });
     html! {

@@ -1,12 +1,10 @@
 //! The "Report a problem" dialog. It prepares the details for a bug report, and sends nothing.
 
-use std::rc::Rc;
-
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{
-    panel::{MAX_LINK_LENGTH, SharedSession},
+    contents::render_contents, panel::MAX_LINK_LENGTH, shared_session::SharedSession,
     view::SharedView,
 };
 use ui_base::{
@@ -14,7 +12,7 @@ use ui_base::{
     i18n::Strings,
     platform::{announce, browser, clipboard::copy_handler},
 };
-use ui_host::host::{Host, Session};
+use ui_host::host::Host;
 
 /// The DOM ID of the dialog, which the menu item uses as its `popovertarget`.
 pub const ID: &str = "report";
@@ -30,7 +28,8 @@ pub struct Props {
 #[derive(Clone, PartialEq)]
 enum SessionLink {
     Omitted,
-    Included(String),
+    /// The link, and what it holds that the screen may not show.
+    Included(String, Vec<String>),
     /// The user asked for a link, but the session does not fit in one or the app has no public URL.
     Unavailable,
 }
@@ -57,23 +56,20 @@ fn details(link: &SessionLink) -> String {
         format!("Commit: {}", commit.as_deref().unwrap_or("unknown")),
         format!("Browser: {}", user_agent.as_deref().unwrap_or("unknown")),
     ];
-    if let SessionLink::Included(url) = link {
+    if let SessionLink::Included(url, _) = link {
         lines.push(format!("Link: {url}"));
     }
     lines.join("\n")
 }
 
-async fn create_link(host: &Host, view: SharedView) -> SessionLink {
-    let shared = SharedSession {
-        edit: String::new(),
-        session: Rc::new(host.read(Session::clone)),
-        embeds_files: false,
-        has_all_branches: false,
-        view,
-    };
-    let url = shared.link("").await;
-    url.filter(|url| url.len() <= MAX_LINK_LENGTH)
-        .map_or(SessionLink::Unavailable, SessionLink::Included)
+async fn create_link(host: &Host, view: SharedView, words: &'static Strings) -> SessionLink {
+    let shared = SharedSession::new(host, view, String::new());
+    match shared.link(host, "").await {
+        Some(url) if url.len() <= MAX_LINK_LENGTH => {
+            SessionLink::Included(url, shared.contents(words))
+        }
+        _ => SessionLink::Unavailable,
+    }
 }
 
 /// The dialog's content. It is mounted only while the dialog is open, which resets the link checkbox.
@@ -85,13 +81,13 @@ fn Report(props: &Props) -> Html {
     let shown_link = (*link).clone().filter(|_| *wants_link);
     let shown_link = shown_link.unwrap_or(SessionLink::Omitted);
     let checkbox = props.view.clone().map(|view| {
-        let (host, is_checked) = (props.host.clone(), *wants_link);
+        let (host, words, is_checked) = (props.host.clone(), props.words, *wants_link);
         let (wants_link, link, status) = (wants_link.setter(), link.setter(), status.setter());
         let onchange = move |_: Event| {
             wants_link.set(!is_checked);
             status.set("");
             let (host, view, link) = (host.clone(), view.clone(), link.clone());
-            spawn_local(async move { link.set(Some(create_link(&host, view).await)) });
+            spawn_local(async move { link.set(Some(create_link(&host, view, words).await)) });
         };
         html! { <label class="inline"><input type="checkbox" checked={is_checked} {onchange} />{ strings.report_with_link }</label> }
     });
@@ -108,6 +104,7 @@ fn Report(props: &Props) -> Html {
             <p>{ strings.report_intro }</p>
             <Field><textarea rows="5" readonly={true} aria-label={strings.report_details} value={text} /></Field>
             { checkbox }
+            if let SessionLink::Included(_, contents) = &shown_link { { render_contents(contents, props.words) } }
             if shown_link == SessionLink::Unavailable { <p>{ announce::render_text_and_read_aloud(strings.report_no_link) }</p> }
             <div class="inline inline--wrap">
                 <Button variant={Variant::Primary} {onclick}>{ strings.report_copy }</Button>

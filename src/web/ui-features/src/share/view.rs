@@ -1,7 +1,7 @@
 //! What a share link opens, so that the recipient sees what the sender sees.
 
-use crate::share_url;
-use ui_base::platform::route::{Mode, Route, Screen};
+use crate::{screens::lecture, share_url};
+use ui_base::platform::route::{Mode, Param, Route, Screen};
 
 /// What the *Share* button shares.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,6 +19,21 @@ impl SharedView {
         matches!(self, Self::Page(_))
     }
 
+    /// Returns the route that presents the lecture, if this is one of its slides or a saved lecture's plan.
+    pub(super) fn lecture(&self) -> Option<Route> {
+        let route = Route::current().without_fragment();
+        match self {
+            Self::Page(Screen::Slide) => Some(route),
+            Self::Page(Screen::Plan(value)) if lecture::is_saved(value) => Some(
+                route
+                    .settings()
+                    .without_presentation()
+                    .with(Param::Lecture, value),
+            ),
+            _ => None,
+        }
+    }
+
     /// Returns the link, without the session. Returns `None` if the app has no public URL.
     pub(super) fn url(&self) -> Option<String> {
         let route = Route::current();
@@ -26,8 +41,6 @@ impl SharedView {
         let route = match self {
             Self::Workbench if explanation.is_none() => return share_url::public_base_url(),
             Self::Workbench => route.settings().without_presentation(),
-            // A slide exists only in its lecture.
-            Self::Page(Screen::Slide) => route,
             // The URL may say more than the screen, but an iframe's does not follow the screen.
             Self::Page(screen) if route.screen() == *screen && !route.has_session() => {
                 route.without_presentation()

@@ -62,6 +62,8 @@ pub enum ReplayOutcome {
     Diverged,
     /// The script was written by hand, and names no etcd release.
     LacksRelease,
+    /// The script stops at this line without an `end` line, so it may have been cut off.
+    Unfinished(usize),
     /// The replay stopped at this script line, which is invalid.
     StoppedAtLine(usize),
 }
@@ -72,6 +74,12 @@ impl ReplayOutcome {
         match playback.error() {
             Some(error) => Self::StoppedAtLine(error.line),
             None if playback.has_hash_mismatch() => Self::Diverged,
+            // The readers of an embed can do nothing about its author's script.
+            None if let Some(line) = playback.unfinished_at()
+                && !ui_base::platform::browser::is_in_iframe() =>
+            {
+                Self::Unfinished(line)
+            }
             None if playback.lacks_release() => Self::LacksRelease,
             None => Self::Identical,
         }

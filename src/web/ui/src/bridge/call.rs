@@ -128,7 +128,8 @@ pub(super) fn exec_clock_command(
     if let ClockCommand::Run(span) = command {
         let host = host.clone();
         return to_promise(async move {
-            host.advance_async(span).await;
+            let result = host.advance_async(span).await;
+            result.map_err(|refusal| reply::js_error(&refusal.to_string()))?;
             Ok(success_report(String::new()))
         });
     }
@@ -174,8 +175,9 @@ pub(super) async fn advance_until<T>(host: &Host, mut poll: impl FnMut(bool) -> 
     loop {
         let deadline = browser::wall_ms() + FRAME_BUDGET_MS;
         while browser::wall_ms() < deadline {
-            let is_stalled =
-                host.session_id() != session || (host.now() >= until && !host.clock().playing);
+            let is_stalled = host.session_id() != session
+                || host.is_clock_at_limit()
+                || (host.now() >= until && !host.clock().playing);
             if let Some(result) = poll(is_stalled) {
                 drop(passing);
                 // During startup, return the result first and leave rendering for later.
@@ -200,11 +202,13 @@ pub(super) async fn advance_until<T>(host: &Host, mut poll: impl FnMut(bool) -> 
 
 /// Defines `etcdscope.link`, which creates a share link, and `etcdscope.open`, which opens one.
 pub(super) fn define_link_methods(api: &JsValue, host: &Host) {
-    define_method(api, "link", host, |host, _, _| {
+    define_method(api, "link", host, |host, options, _| {
+        let has_all_branches =
+            Reflect::get(&options, &"branches".into()).is_ok_and(|it| it.is_truthy());
         let host = host.clone();
         let link_error = || reply::js_error("could not create a link for this session");
         to_promise(async move {
-            let link = share::session_link(&host).await;
+            let link = share::session_link(&host, has_all_branches).await;
             // A link that is too long couldn't be opened.
             let link = link.filter(|text| packed(text).is_ok());
             link.map(Into::into).ok_or_else(link_error)
@@ -282,7 +286,8 @@ pub(super) fn advance(host: &Host, ms: f64) -> JsValue {
     let host = host.clone();
     let span = Micros(ms_to_micros(ms));
     to_promise(async move {
-        host.advance_async(span).await;
+        let result = host.advance_async(span).await;
+        result.map_err(|refusal| reply::js_error(&refusal.to_string()))?;
         Ok(time_to_js(host.now()))
     })
 }

@@ -38,17 +38,44 @@ fn has_name(pair: &str, param: Param) -> bool {
     pair.split('=').next() == Some(param.name())
 }
 
+/// Whether a chat program or a sentence may have added this character to the end of a link.
+pub fn is_link_punctuation(ch: char) -> bool {
+    !ch.is_alphanumeric() && !matches!(ch, '-' | '_')
+}
+
+/// Returns a `name=value` pair without the punctuation at its end. Returns `None` if there is none, or if it
+/// may be part of the value.
+fn without_punctuation(pair: &str) -> Option<String> {
+    let (name, value) = form_urlencoded::parse(pair.as_bytes()).next()?;
+    let last = if pair.contains('=') { &value } else { &name };
+    let trimmed = Some(last.trim_end_matches(is_link_punctuation)).filter(|it| it != last)?;
+    let (name, value) = if pair.contains('=') {
+        (&*name, trimmed)
+    } else {
+        (trimmed, "")
+    };
+    let param = Param::named(name).filter(|param| match param {
+        Param::Run => false,
+        Param::World => !value.contains('"'),
+        _ => true,
+    })?;
+    Route::default().with(param, value).pairs.pop()
+}
+
 impl Route {
-    /// Parses an absolute or relative URL.
+    /// Parses an absolute or relative URL. Punctuation after its last parameter is ignored.
     pub fn parse(url: &str) -> Self {
         let (url, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
         let query = url.split_once('?').map_or("", |(_, query)| query);
+        let pairs = query.split('&').filter(|pair| !pair.is_empty());
+        let mut pairs: Vec<String> = pairs.map(str::to_owned).collect();
+        if let Some(last) = pairs.last_mut().filter(|_| fragment.is_empty())
+            && let Some(trimmed) = without_punctuation(last)
+        {
+            *last = trimmed;
+        }
         Self {
-            pairs: query
-                .split('&')
-                .filter(|pair| !pair.is_empty())
-                .map(str::to_owned)
-                .collect(),
+            pairs,
             fragment: if fragment == "#" { "" } else { fragment }.to_owned(),
         }
     }

@@ -66,6 +66,10 @@ impl Param {
             .map(|row| row.0)
     }
 
+    pub(super) fn named(name: &str) -> Option<Self> {
+        TABLE.iter().find(|row| row.1 == name).map(|row| row.0)
+    }
+
     pub(super) const fn name(self) -> &'static str {
         TABLE[self as usize].1
     }

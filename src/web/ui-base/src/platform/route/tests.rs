@@ -9,6 +9,7 @@ fn random_text(rng: &mut Rng) -> String {
     ];
     (0..rng.below(6))
         .map(|_| parts[rng.below(parts.len() as u64) as usize])
+        .chain(["z"])
         .collect()
 }
 
@@ -71,4 +72,26 @@ fn a_lesson_link_needs_no_query_but_homework_takes_precedence() {
         screen("?homework=custom#lesson-v1,abc"),
         Screen::Homework("custom".to_owned())
     );
+}
+
+#[test]
+fn punctuation_after_a_link_changes_nothing() {
+    for link in [
+        "?lesson=core-keys",
+        "?lesson=partition&goto=3",
+        "?homework=partition.1.4&answers=hidden",
+        "?puzzle=kingmaker&assigned=1",
+        "?puzzle=kingmaker&moves=d2FpdA-_",
+        "?lecture=1_text.2.%E7%A7%9F%E7%BA%A6%E3%80%82_end",
+        "?task=slow-3",
+        "?puzzle=",
+    ] {
+        for after in [").", ",", "。", "）！", "%29.", "%E3%80%82", "%22%3E"] {
+            let route = Route::parse(&format!("{link}{after}"));
+            assert_eq!(route, Route::parse(link), "{link}{after}");
+        }
+    }
+    assert!(Route::parse("?lesson=partition&present).").has(Param::Present));
+    let commands = Route::parse("?run=echo+$(date)").get(Param::Run);
+    assert_eq!(commands.as_deref(), Some("echo $(date)"));
 }

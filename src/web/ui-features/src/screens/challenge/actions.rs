@@ -1,10 +1,11 @@
-//! Opens a challenge, holds the user's attempt, and carries out the actions on it.
+//! Opens a challenge, and carries out the user's actions on it.
 
 use std::rc::Rc;
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::attempt::{Submission, has_given_up, record_giving_up};
 use crate::{
     screens::{
         current::highlighted_tab,
@@ -17,7 +18,7 @@ use crate::{
     tab::Tab,
 };
 use session::{
-    Seek,
+    Navigation, Seek,
     task::{SEED_COUNT, START_TIME, Task, TaskKind, TaskResult},
 };
 use ui_base::{
@@ -45,23 +46,24 @@ pub(super) fn with_random_seed(kind: TaskKind) -> Task {
 }
 
 /// The state of the active session's challenge.
-#[derive(Clone, Default)]
 pub(super) struct Attempt {
     /// The result at the time of submission.
     pub(super) result: Option<Rc<TaskResult>>,
-    /// The session at that time, as the payload of a share link.
-    result_payload: Option<Rc<Vec<u8>>>,
-    /// The number of times that the challenge was graded.
-    gradings: u32,
-    pub(super) shows_hint: bool,
     /// Whether the user has revealed the solution.
     pub(super) gave_up: bool,
+    pub(super) panel: PanelState,
+}
+
+/// What the challenge's panel may forget.
+#[derive(Clone, Default)]
+pub(super) struct PanelState {
+    pub(super) shows_hint: bool,
     /// Whether copying a link succeeded, or `None` if the user hasn't tried.
     pub(super) is_link_copied: Option<bool>,
 }
 
 thread_local! {
-    static ATTEMPT: SessionLocal<Attempt> = SessionLocal::default();
+    static PANEL: SessionLocal<PanelState> = SessionLocal::default();
 }
 
 /// An action that the user can take on a challenge.
@@ -75,7 +77,7 @@ pub(super) enum ChallengeAction {
     Retry,
     /// Copies a link to the unsolved challenge.
     ShareChallenge,
-    /// Copies a link to the session as it was when the challenge was submitted.
+    /// Copies a link to the session as it was when the challenge was submitted, without earlier tries.
     ShareResult,
 }
 
@@ -84,15 +86,18 @@ pub(super) struct Controller {
     host: Host,
     redraw: UseForceUpdateHandle,
     should_focus_result: Rc<std::cell::RefCell<bool>>,
+    /// The result of a submission that was made since the screen opened. A lab sheet records only such a one.
+    pub(super) new_result: Rc<std::cell::RefCell<Option<Rc<TaskResult>>>>,
 }
 
-/// Returns the controller of the active session's challenge. One from a share link is graded at once.
+/// Returns the controller of the active session's challenge.
 #[hook]
 pub(super) fn use_controller(context: &Context) -> Controller {
     let controller = Controller {
         host: context.host.0.clone(),
         redraw: use_force_update(),
         should_focus_result: use_mut_ref(|| false),
+        new_result: use_mut_ref(|| None),
     };
     let should_focus = controller.should_focus_result.clone();
     use_effect(move || {
@@ -105,11 +110,16 @@ pub(super) fn use_controller(context: &Context) -> Controller {
 
 impl Controller {
     pub(super) fn attempt(&self) -> Attempt {
-        ATTEMPT.with(|attempt| attempt.get(&self.host))
+        Attempt {
+            result: Submission::latest(&self.host).map(|submission| submission.result.clone()),
+            gave_up: self.host.read(Session::task).is_some_and(has_given_up),
+            panel: PANEL.with(|panel| panel.get(&self.host)),
+        }
     }
 
-    fn update(&self, change: impl FnOnce(&mut Attempt)) {
-        ATTEMPT.with(|attempt| attempt.update(&self.host, change));
+    /// Changes the panel's state, and redraws the challenge.
+    fn update(&self, change: impl FnOnce(&mut PanelState)) {
+        PANEL.with(|panel| panel.update(&self.host, change));
         self.redraw.force_update();
     }
 
@@ -120,51 +130,50 @@ impl Controller {
 
     fn dispatch(&self, action: ChallengeAction) {
         let host = &self.host;
+        let Some(task) = host.read(Session::task) else {
+            return;
+        };
         match action {
             ChallengeAction::Submit => {
-                let is_solved_unaided =
-                    self.grade().is_some_and(|result| result.solved) && !self.attempt().gave_up;
-                if let Some(task) = host.read(Session::task).filter(|_| is_solved_unaided) {
+                let result = Submission::make(host).map(|it| it.result.clone());
+                let is_solved = result.as_ref().is_some_and(|result| result.solved);
+                self.new_result.replace(result);
+                if is_solved && !has_given_up(task) {
                     SavedProgress::load().record_step_count(&solved_progress_key(task.kind), 1);
                 }
                 self.should_focus_result.replace(true);
+                self.update(|panel| panel.is_link_copied = None);
             }
-            ChallengeAction::ToggleHint => self.update(|attempt| attempt.shows_hint ^= true),
+            ChallengeAction::ToggleHint => self.update(|panel| panel.shows_hint ^= true),
             ChallengeAction::GiveUp => {
-                self.update(|attempt| attempt.gave_up = true);
+                record_giving_up(task);
+                self.redraw.force_update();
                 ui_base::platform::browser::reveal_when_rendered(".judged pre".to_owned());
             }
             ChallengeAction::Retry => {
                 host.seek(Seek::To(START_TIME));
-                host.fork();
+                if let Err(refusal) = host.try_navigate(Navigation::Fork { name: None }) {
+                    host.seek(Seek::Now);
+                    return host.report_rejected_action(refusal);
+                }
                 host.clear_local_lines();
                 host.set_clock(PlaybackClock::play);
-                self.update(|attempt| attempt.result = None);
+                Submission::withdraw(host);
+                self.new_result.take();
+                self.redraw.force_update();
             }
             ChallengeAction::ShareChallenge => {
-                let route = |task: Task| Route::default().with(Param::Task, &task.to_string());
-                let link = host
-                    .read(Session::task)
-                    .and_then(|task| share_url::public_url(&route(task)));
+                let link =
+                    share_url::public_url(&Route::default().with(Param::Task, &task.to_string()));
                 self.copy_link(async move { link });
             }
             ChallengeAction::ShareResult => {
-                self.copy_link(share::url_for_payload(
-                    self.attempt().result_payload.as_deref().cloned(),
-                ));
+                let submission = Submission::latest(host);
+                self.copy_link(async move {
+                    share::link_to(&submission?.session.without_other_branches(), "").await
+                });
             }
         }
-    }
-
-    /// Grades the challenge in its current state, and captures the session for a link to the result.
-    fn grade(&self) -> Option<Rc<TaskResult>> {
-        let result = Rc::new(self.host.read(Session::task_result)?);
-        self.update(|attempt| {
-            (attempt.result, attempt.is_link_copied) = (Some(result.clone()), None);
-            attempt.result_payload = share::link_payload(&self.host).map(Rc::new);
-            attempt.gradings += 1;
-        });
-        Some(result)
     }
 
     /// Copies a link to the clipboard once it is ready, and shows whether that succeeded.
@@ -175,17 +184,20 @@ impl Controller {
                 Some(link) => pending.finish(&link).await,
                 None => false,
             };
-            controller.update(|attempt| attempt.is_link_copied = Some(is_copied));
+            controller.update(|panel| panel.is_link_copied = Some(is_copied));
         });
     }
 }
 
-/// Opens the named challenge. A URL does not restart the one that is already open.
+/// Opens the named challenge. A URL returns to the user's attempt at it, if there is one.
 pub(in crate::screens) async fn prepare(host: &Host, name: &str, origin: Origin) -> Prepared {
-    let is_new = |task: &Task| match origin {
-        Origin::Link => true,
-        Origin::Url => host.read(Session::task) != Some(*task),
-        Origin::History => false,
+    let is_new = |task: &Task| {
+        let is_same = |session: &Session| session.task() == Some(*task);
+        match origin {
+            Origin::Link => true,
+            Origin::Url => !host.read(is_same) && !host.switch_session(is_same, || None),
+            Origin::History => false,
+        }
     };
     if let Some(task) = Task::from_name(name).filter(is_new) {
         let tab = highlighted_tab(host);
@@ -200,8 +212,8 @@ pub(in crate::screens) fn is_from_puzzles(host: &Host) -> bool {
     host.panel_state(ORIGIN_STATE_KEY) == Tab::Puzzles.as_str()
 }
 
-/// Opens a new session for a challenge, fetching its database if needed. If the current session
-/// is also a challenge, it is discarded.
+/// Opens a new session for a challenge, fetching its database if needed. Back returns to the
+/// previous session.
 pub(super) async fn open_session(host: &Host, task: Task) -> Result<(), String> {
     let database = match task.database_file_name() {
         Some(name) => assets::fetch_lesson_database(name).await,
@@ -210,9 +222,6 @@ pub(super) async fn open_session(host: &Host, task: Task) -> Result<(), String> 
     let session = task
         .open(database.map(Into::into))
         .map_err(|error| words().language.localize(&error))?;
-    match host.read(Session::task) {
-        Some(_) => host.replace_session(session),
-        None => _ = host.switch_session(|_| false, || Some(session)),
-    }
+    host.switch_session(|_| false, || Some(session));
     Ok(())
 }

@@ -2,6 +2,7 @@
 //! help, the timer, and the result after submitting.
 
 mod actions;
+mod attempt;
 
 use yew::prelude::*;
 
@@ -156,7 +157,7 @@ pub(super) fn ChallengeInSheet(SheetProps { context, sheet }: &SheetProps) -> Ht
     };
     html! {
         <Exercise key={sheet.name()} {sheet} words={view.words} host={context.host.clone()}
-            {task} handed={view.attempt.result.clone()} {told} {foot} {open} />
+            {task} handed={view.attempt.result.as_ref().and(view.controller.new_result.borrow().clone())} {told} {foot} {open} />
     }
 }
 
@@ -173,7 +174,7 @@ fn render_instructions(view: &Challenge<'_>, task: Task) -> Html {
 /// Renders the hint and the link to the related lesson.
 fn render_help(view: &Challenge<'_>, task: Task) -> Option<Html> {
     let lesson = library::summary(task.kind.lesson_name())?;
-    let (words, shows_hint) = (view.words, view.attempt.shows_hint);
+    let (words, shows_hint) = (view.words, view.attempt.panel.shows_hint);
     let hint = (words.task().hint)(task.kind);
     let title = (words.task().related_lesson)((words.labels.text)(&lesson.title));
     let screen = Screen::lesson(&lesson.name, None);
@@ -300,10 +301,14 @@ fn render_result_actions(view: &Challenge<'_>, task: Task) -> Html {
 
 /// Renders whether copying a link succeeded. Empty until the user has tried.
 fn render_copy_status(view: &Challenge<'_>) -> Html {
-    let text = view.attempt.is_link_copied.map(|copied| match copied {
-        true => (view.words.share().copied)(false),
-        false => view.words.task().not_copied,
-    });
+    let text = view
+        .attempt
+        .panel
+        .is_link_copied
+        .map(|copied| match copied {
+            true => (view.words.share().copied)(false),
+            false => view.words.task().not_copied,
+        });
     ui_base::platform::announce::render_text_and_read_aloud(text.unwrap_or_default())
 }
 

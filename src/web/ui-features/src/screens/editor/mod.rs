@@ -108,7 +108,11 @@ thread_local! {
 pub(super) fn prepare(host: &Host, from_session: bool) -> Screen {
     draft::migrate_from_session(host);
     if from_session {
-        match host.read(|session| session.draft_lesson(words().language == Language::Zh)) {
+        match host.read(|session| {
+            session
+                .without_passwords()
+                .draft_lesson(words().language == Language::Zh)
+        }) {
             Some(text) => draft::import(&text),
             None => ARRIVAL.set(Arrival::NothingToDraft),
         }

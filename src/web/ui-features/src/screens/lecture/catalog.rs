@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::texts::Texts;
+use super::{saved::NEW_LECTURE, texts::Texts};
 use crate::{i18n::FeatureStrings as _, presentation, screens::my_work::archive::Item};
 use lesson::lecture::{LECTURES, Lecture};
 use ui_base::{
@@ -15,9 +15,6 @@ use ui_base::{
     },
 };
 use ui_host::host::Host;
-
-/// A lecture with one empty slide.
-const NEW_LECTURE: &str = "1_text.2._end";
 
 const SEARCH_TERMS: [&str; 10] = [
     "lecture",

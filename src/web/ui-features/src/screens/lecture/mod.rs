@@ -7,6 +7,7 @@ mod additions;
 mod autolink;
 mod catalog;
 mod demonstration;
+pub(crate) mod link;
 mod markdown;
 mod notes;
 mod opening;
@@ -32,9 +33,11 @@ pub(super) use catalog::{
 };
 pub use demonstration::{is_at_demonstration_start, is_at_end_of_lecture};
 use lesson::lecture::{Content, Lecture, OwnPart};
+pub(super) use link::import_from_url;
 pub(super) use opening::prepare_part;
-pub(super) use own_parts::{import_from_url, items_in_lectures, with_moved_items};
+pub(super) use own_parts::{items_in_lectures, with_moved_items};
 pub(super) use pages::{PlanScreen, prepare_slide, render_slide};
+pub(crate) use saved::is_saved;
 pub(super) use saved::url_value;
 use session::{Seek, Session};
 pub(super) use texts::title_of;
@@ -110,7 +113,10 @@ impl Place {
             },
             Content::Puzzle(name) => Screen::Puzzle(name.clone()),
             Content::Playground => Screen::Playground,
-            Content::Slide(_) | Content::Text(_) | Content::Homework(_) => Screen::Slide,
+            Content::Slide(_)
+            | Content::Text(_)
+            | Content::Homework(_)
+            | Content::Assigned { .. } => Screen::Slide,
             Content::Own(part, _) => match (part, self.own_text()) {
                 (OwnPart::Demo, Some(_)) => Screen::Playground,
                 (OwnPart::Exercise, Some(text)) => opening::exercise_screen(&text),

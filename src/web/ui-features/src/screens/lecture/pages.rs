@@ -1,4 +1,4 @@
-//! A lecture's two screens: a slide and the plan. The URL holds the lecture and its part.
+//! A lecture's two screens: a slide and the plan. The URL names the lecture and its part.
 
 use yew::prelude::*;
 
@@ -57,7 +57,7 @@ pub(in crate::screens) struct PlanProps {
 #[component]
 pub(in crate::screens) fn PlanScreen(PlanProps { context, text }: &PlanProps) -> Html {
     let (host, words) = (context.host.0.clone(), context.words);
-    // An edit of a long lecture does not change the URL.
+    // An edit of a saved lecture does not change the URL.
     let redraw = use_force_update();
     let opened = saved::text_of(text).and_then(|source| Ok((Lecture::parse(&source)?, source)));
     let body = match opened {

@@ -9,14 +9,12 @@ use yew::prelude::*;
 use super::{
     additions::Additions,
     catalog::{lecture_route, open_handler},
+    link::{self, CopyLinkButton},
     notes::{render_notes, render_slide_body},
     own_parts, saved,
     texts::{Texts, time_span, use_texts},
 };
-use crate::{
-    i18n::FeatureStrings as _,
-    screens::{my_work::archive::Item, puzzle::CopyButton},
-};
+use crate::{i18n::FeatureStrings as _, screens::my_work::archive::Item, share::render_contents};
 use lesson::{
     LessonSummary,
     lecture::{Content, LECTURES, Lecture, MAX_MINUTES, MAX_PARTS, MAX_TEXT_CHARS, OwnPart, Part},
@@ -30,7 +28,7 @@ use ui_base::{
     i18n::Strings,
     platform::{
         announce, browser,
-        route::{Param, Route},
+        route::Param,
         storage::saved_work::{Details, WorkKind},
     },
 };
@@ -85,25 +83,6 @@ pub(super) fn Plan(props: &Props) -> Html {
     };
     use_memo(text.clone(), |text| view.latest.replace(text.clone()));
     let (strings, earlier) = (words.lecture(), view.earlier.clone());
-    let route = Route::default()
-        .with(Param::Lang, &words.language.tag()[..2])
-        .with(Param::Lecture, &props.url_value);
-    let link = use_state_eq(|| Some(String::new()));
-    let on_link = link.setter();
-    let titles: Vec<_> = lecture
-        .parts
-        .iter()
-        .map(|part| view.texts.title(&part.content, words))
-        .collect();
-    use_effect_with(
-        (route, lecture.clone(), titles),
-        move |(route, lecture, _)| {
-            let (route, lecture) = (route.clone(), lecture.clone());
-            wasm_bindgen_futures::spawn_local(async move {
-                on_link.set(own_parts::link(route, &lecture).await);
-            });
-        },
-    );
     let undo = {
         let (text, on_change) = (text.clone(), props.on_change.clone());
         move |_| {
@@ -115,6 +94,7 @@ pub(super) fn Plan(props: &Props) -> Html {
     let guide = html! {
         <>
             <p class="text-caption">{ strings.demo_help }</p>
+            { render_contents(&link::describe(&props.url_value, words), words) }
             { view.render_own_version() }
             if view.texts.has_failed { { problem(words.lesson().load_failed) } }
         </>
@@ -122,7 +102,7 @@ pub(super) fn Plan(props: &Props) -> Html {
     let foot = html! {
         <>
             <Button variant={Variant::Primary} size={Size::Large} icon={Glyph::Screen} onclick={open_handler(&props.host.0, lecture_route(&props.url_value))}>{ strings.present }</Button>
-            if let Some(link) = (*link).clone() { <CopyButton words={*words} label={strings.copy_link} text={link} /> } else { { problem(strings.no_link) } }
+            <CopyLinkButton host={props.host.clone()} words={*words} url_value={props.url_value.clone()} lecture={lecture.clone()} />
             <div class="page__tools">
                 <Button variant={Variant::Quiet} onclick={|_| drop(browser::window().map(|window| window.print()))}>{ strings.print }</Button>
                 <Button variant={Variant::Quiet} onclick={&props.on_grade_book}>{ words.teaching().collect }</Button>

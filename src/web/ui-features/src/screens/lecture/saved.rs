@@ -1,23 +1,25 @@
-//! Lectures in *My work*, and how a URL names them. A URL holds a lecture's whole text if that is short
-//! enough, and else `3_NAME_end`, with the name of the saved lecture.
+//! Lectures in *My work*, and how a URL names them. A browser sends the query to the site's host, so the query
+//! has only a built-in lecture's name, or `3_NAME_end` with the name of a saved lecture.
 
 use crate::screens::{my_work::archive::Item, navigation::words};
-use lesson::lecture::{Lecture, LectureError};
-use ui_base::platform::{
-    route::{Param, Route},
-    storage::saved_work::{Details, SavedWork, WorkKind},
-};
+use lesson::lecture::{LECTURES, Lecture, LectureError};
+use ui_base::platform::storage::saved_work::{Details, SavedWork, WorkKind};
 
-/// Many servers reject a request line of more than 8 kB.
-const MAX_QUERY_BYTES: usize = 7_000;
+/// A lecture with one empty slide. It is saved at its first edit.
+pub(super) const NEW_LECTURE: &str = "1_text.2._end";
 
-/// Returns the saved lecture that a URL parameter refers to, unless it has the lecture itself.
+/// Returns the saved lecture that a URL parameter refers to, if any.
 pub(super) fn referenced_item(value: &str) -> Option<SavedWork> {
     let name = value.strip_prefix("3_")?.strip_suffix("_end")?.to_owned();
     Some(SavedWork {
         kind: WorkKind::Lecture,
         name,
     })
+}
+
+/// Whether a URL parameter names a lecture in this browser's *My work*.
+pub(crate) fn is_saved(value: &str) -> bool {
+    referenced_item(value).is_some_and(|item| item.load().is_some())
 }
 
 /// Returns the text or built-in name of the lecture in a URL parameter.
@@ -33,14 +35,11 @@ pub(super) fn open(value: &str) -> Result<Lecture, LectureError> {
     Lecture::parse(&text_of(value)?)
 }
 
-/// Returns the URL parameter for a lecture's text. A long one gets saved, unless it already is.
+/// Returns the URL parameter for a lecture's text, after saving it. A name, or a text that is no lecture, is
+/// returned as it is.
 pub(in crate::screens) fn url_value(text: &str) -> String {
-    match Route::default()
-        .with(Param::Lecture, text)
-        .to_string()
-        .len()
-        <= MAX_QUERY_BYTES
-    {
+    let is_built_in = text == NEW_LECTURE || LECTURES.iter().any(|(name, _)| *name == text);
+    match is_built_in || Lecture::parse(text).is_err() {
         true => text.to_owned(),
         false => format!("3_{}_end", add(text).name),
     }
@@ -58,7 +57,7 @@ pub(super) fn other_version(text: &str) -> Option<Item> {
 }
 
 /// Saves a lecture. If its title is taken, it gets a number, so that the list has no twins.
-pub(super) fn add(text: &str) -> SavedWork {
+fn add(text: &str) -> SavedWork {
     if let Some(same) = WorkKind::Lecture.find(|saved| saved == text) {
         return same;
     }

@@ -97,6 +97,9 @@ impl Texts {
             Content::Homework(name) => {
                 format!("\n{}", homework_url(name, false).unwrap_or_default())
             }
+            Content::Assigned { link, .. } => {
+                format!("\n{}\n{link}", words.lecture().scan_homework)
+            }
             Content::Text(text) => text.clone(),
             Content::Own(..) if own_item(content).is_none() => {
                 format!("\n{}", words.lecture().missing_help)
@@ -120,6 +123,7 @@ impl Texts {
             Content::Lesson { .. } => fetched.to_owned(),
             Content::Puzzle(_) => format!("{} · {fetched}", words.lecture().puzzle),
             Content::Homework(_) => format!("{} · {fetched}", words.teaching().homework),
+            Content::Assigned { title, .. } => format!("{} · {title}", words.teaching().homework),
             Content::Slide(slide) => in_language(slide.title, words).to_owned(),
             Content::Text(text) => super::markdown::title_of(text).to_owned(),
             Content::Playground => words.learn().playground.to_owned(),
@@ -144,7 +148,8 @@ fn own_item(content: &Content) -> Option<Item> {
         .then_some(item)
 }
 
-async fn load_exercise(content: &Content) -> Option<(String, Arc<Lesson>, String)> {
+/// Returns an exercise's name in *My work*, its lesson, and the link that assigns it.
+pub(super) async fn load_exercise(content: &Content) -> Option<(String, Arc<Lesson>, String)> {
     let Item { work, contents, .. } =
         own_item(content).filter(|item| item.work.kind == WorkKind::Draft)?;
     let lesson = lesson::parse("lesson", &contents).ok()?;

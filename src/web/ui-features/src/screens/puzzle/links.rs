@@ -17,12 +17,13 @@ use ui_base::{
     i18n::Strings,
     platform::{
         clipboard,
-        route::{Param, Route, Screen},
+        route::{Param, Route, Screen, is_link_punctuation},
         storage::Key,
     },
 };
 use ui_host::host::Host;
 
+const MAX_TRAILING_PUNCTUATION: usize = 16;
 /// No move contains a tab.
 const MOVE_SEPARATOR: &str = "\t";
 
@@ -43,13 +44,14 @@ pub(crate) fn open_custom(app: &Host, text: &str) {
 
 /// Returns the text of a custom puzzle, from the link or from storage.
 pub(super) fn custom_text(name: &str) -> Option<String> {
-    let linked = Route::current().fragment().and_then(|fragment| {
-        js_sys::decode_uri_component(fragment.strip_prefix(CUSTOM_FRAGMENT)?)
-            .ok()?
-            .as_string()
-    });
-    linked
-        .into_iter()
+    let fragment = Route::current().fragment().unwrap_or_default();
+    let linked = fragment
+        .strip_prefix(CUSTOM_FRAGMENT)
+        .and_then(|text| js_sys::decode_uri_component(text).ok()?.as_string());
+    // The name tells which of the punctuation at the end belongs to the text.
+    let shorter = |text: &String| Some(text.strip_suffix(is_link_punctuation)?.to_owned());
+    std::iter::successors(linked, shorter)
+        .take(MAX_TRAILING_PUNCTUATION)
         .chain([Key::CustomPuzzle.text()])
         .find(|text| custom_name(text) == name)
 }
