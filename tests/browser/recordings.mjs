@@ -1,6 +1,12 @@
 // Describes what a build shows and stores. The recorders use it on a release, and the tests on today's build.
 
-/** Returns the keys, leases and members as text. `tests/native/recorded_outcome.rs` writes the same lines. */
+/** The default tier opens this release's recordings, and the full tier those of every release. */
+export const LATEST_RELEASE = "f0e717eb";
+
+/** Returns a test's options, given the name of its recording, which starts with the release. */
+export const tierOf = (name) => ({ tag: name.startsWith(LATEST_RELEASE) ? [] : ["@full"] });
+
+/** Returns the keys, leases and members as text. `tests/native/released_work.rs` writes the same lines. */
 export function describeCluster({ revisions, leases, members }) {
   const quoted = JSON.stringify;
   return [
@@ -65,4 +71,13 @@ export async function workOf(page) {
     .evaluateAll((titles) =>
       titles.map((title) => `${title.closest("section").dataset.testid.slice(5)} ${title.textContent}`).sort(),
     );
+}
+
+/** Puts recorded items into a tab's storage, on a page of the site that does not start the app. */
+export async function fillStorage(page, { local, session }) {
+  await page.goto("icon.png");
+  await page.evaluate(
+    ([local, session]) => void [Object.assign(localStorage, local), Object.assign(sessionStorage, session)],
+    [local, session],
+  );
 }

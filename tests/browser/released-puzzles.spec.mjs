@@ -4,11 +4,12 @@ import { readFileSync, readdirSync } from "node:fs";
 
 import { codeEditor } from "./editor.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
+import { tierOf } from "./recordings.mjs";
 
 const RECORDS = new URL("../data/puzzle-records/", import.meta.url);
 
 for (const file of readdirSync(RECORDS).filter((name) => name.endsWith(".json"))) {
-  test(`released puzzles: the stars, board and fix in ${file} are shown`, async ({ page }) => {
+  test(`released puzzles: the stars, board and fix in ${file} are shown`, tierOf(file), async ({ page }) => {
     const storage = JSON.parse(readFileSync(new URL(file, RECORDS), "utf8"));
     await page.addInitScript((entries) => Object.assign(localStorage, entries), storage);
     await page.goto("?puzzle=&lang=en");

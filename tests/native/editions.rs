@@ -26,7 +26,7 @@ const SESSION_DIRS: [&str; 3] = [
 ];
 
 /// Reads a session script from `file`, decoding it first if the file contains a share link.
-fn read_script(file: &Path) -> String {
+pub(crate) fn read_script(file: &Path) -> String {
     let bytes = fs::read(file).expect("the path is readable");
     if !bytes.windows(3).any(|byte| byte == b"#v1") {
         return String::from_utf8(bytes).expect("the script is UTF-8");

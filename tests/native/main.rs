@@ -31,6 +31,7 @@ mod raft_rejection_causes;
 mod raft_scenarios;
 mod random_sessions;
 mod redis;
+mod released_work;
 mod session;
 mod shell;
 mod snapshot_fixtures;

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 
+import { LATEST_RELEASE } from "../recordings.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const RECORDINGS = new URL("../../data/browser-storage/", import.meta.url);
@@ -41,5 +42,5 @@ export const visits = readdirSync(RECORDINGS)
   .map((file) => [
     `upgrade: the sessions, progress and link in ${file} open with the same hash`,
     opens(file),
-    { replay: true },
+    { replay: true, full: !file.startsWith(LATEST_RELEASE) },
   ]);

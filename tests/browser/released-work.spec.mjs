@@ -1,0 +1,152 @@
+// The lectures, grade books, exported work, progress and links of each release open as they did in that release.
+// See ../data/saved-work/record.mjs.
+
+import { readFileSync, readdirSync } from "node:fs";
+
+import { watchErrors } from "./page-errors.mjs";
+import { expect, test } from "./playwright/fixtures.mjs";
+import { fillStorage, lectureOf, outcomeOf, tierOf, workOf } from "./recordings.mjs";
+import { download } from "./submissions.mjs";
+
+const RECORDINGS = new URL("../data/saved-work/", import.meta.url);
+
+/** The files that hold expected results, and those that tests/native/released_work.rs opens. */
+const NOT_OPENED_HERE =
+  /^(session|lecture|work)\.outcome$|^(grades|details)\.csv$|\.(homework|sheet)$|^session\.script$/;
+
+/** Returns one object for each row, with the cells that are not empty. */
+function parseCsv(text) {
+  const rows = [[]];
+  for (const [, quoted, plain, end] of text.slice(1).matchAll(/(?:"((?:[^"]|"")*)"|([^,\r\n]*))(,|\r?\n)/gy)) {
+    rows.at(-1).push(quoted?.replaceAll('""', '"') ?? plain);
+    if (end !== ",") rows.push([]);
+  }
+  const [headings, ...body] = rows.slice(0, -1);
+  return body.map((row) => Object.fromEntries(row.map((cell, at) => [headings[at], cell]).filter(([, cell]) => cell)));
+}
+
+async function expectGradeBook(page, release) {
+  await page.goto("?lang=en&submissions");
+  const details = parseCsv(release.read("details.csv"));
+  await expect(page.locator(".class-summary")).toContainText(`${details.length} of ${details.length} checked`);
+  if (release.has("grades.csv"))
+    expect(await download({ page }, "Save grades as CSV")).toBe(release.read("grades.csv"));
+  const rows = parseCsv(await download({ page }, "Save every file's details"));
+  expect(rows).toEqual(expect.arrayContaining(details.map((row) => expect.objectContaining(row))));
+}
+
+async function expectLecture(page, release) {
+  await expect.poll(() => lectureOf(page)).toEqual(release.lines("lecture.outcome"));
+}
+
+async function expectTeachersWork(page, release) {
+  await expect
+    .poll(() => workOf(page))
+    .toEqual(release.has("work.outcome") ? release.lines("work.outcome") : ["draft Tea 茶"]);
+  if (release.has("work.outcome")) {
+    await page.getByTestId("work-lecture").locator("button.list__row").click();
+    await expectLecture(page, release);
+  }
+  await page.goto("?lang=en&mode=lessons");
+  await expect(page.getByTestId("lesson-quorum")).toContainText("1 of 4");
+  await expectGradeBook(page, release);
+}
+
+/** Returns the lines of a submission that the student contributed. */
+const studentsLines = (text) => text.match(/^(name|answer|predicted|measured|explanation) .*|student-id .*|\$ .*/gm);
+
+/** Checks that a student hands in the same as with the release. It leaves *Hand in* open. */
+async function expectStudentsWork(page, files, student) {
+  const [sheet, homework] = [files[`${student}.sheet`], files[`${student}.homework`]];
+  if (sheet) {
+    await page.goto("?lang=en&sheet=leader");
+    expect(studentsLines(await download({ page }, "Save lab sheet"))).toEqual(studentsLines(sheet));
+  }
+  const [, lesson, edition] = /^lesson (.*)(?:\nedition (.*))?/m.exec(homework);
+  await page.goto(`?lang=en&mode=learn&homework=${lesson}.${edition ?? 1}`);
+  await page.locator("[data-act=hand-in]").click();
+  expect(studentsLines(await download({ page }, "Save file"))).toEqual(studentsLines(homework));
+}
+
+/** Checks that a link hands in the same as a file, which the grade book then recognizes as a copy. */
+const handsIn = (link, file) => async (page, release) => {
+  await page.goto(release.link(link));
+  await expect(page.locator(".class-summary")).toContainText("1 of 1 checked, 0 with problems");
+  await page.getByLabel("Open files…").setInputFiles(release.upload(file));
+  await expect(page.getByRole("tab", { name: "Identical files (1)" })).toBeVisible();
+};
+
+const opensLesson = (link, homeworkCount) => async (page, release) => {
+  await page.goto(release.link(link));
+  await expect(page.locator(".player")).toContainText("Store a key.");
+  await expect(page.getByTestId("homework")).toHaveCount(homeworkCount);
+};
+
+/** How to check each recorded file. */
+const CHECKS = {
+  async "teacher.json"(page, release) {
+    await fillStorage(page, JSON.parse(release.read("teacher.json")));
+    await page.goto("?lang=en&work");
+    await expectTeachersWork(page, release);
+  },
+  async "work.json"(page, release) {
+    await page.goto("?lang=en&work");
+    await page.getByLabel("Import…").setInputFiles(release.upload("work.json"));
+    await expectTeachersWork(page, release);
+  },
+  async "students.json"(page, release) {
+    const { local, files } = JSON.parse(release.read("students.json"));
+    await fillStorage(page, { local });
+    await expectStudentsWork(page, files, "Cy");
+    for (const student of ["Ada", "Bob"].filter((student) => files[`${student}.homework`])) {
+      await page.locator("#hand-in").getByLabel("Your name").fill(student);
+      const pending = page.waitForEvent("download");
+      await page.getByRole("button", { name: "Download earlier answers" }).click();
+      const atHome = await page.context().browser().newPage();
+      watchErrors(atHome);
+      await atHome.goto("?lang=en&work");
+      await atHome.getByLabel("Import…").setInputFiles(await (await pending).path());
+      await expect(atHome.locator(".work__change")).toContainText("Imported");
+      await expectStudentsWork(atHome, files, student);
+      await atHome.close();
+    }
+  },
+  async "progress.txt"(page, release) {
+    await page.goto("?lang=en&mode=lessons");
+    await page.getByLabel("Open a file…").setInputFiles(release.upload("progress.txt"));
+    await expect(page.getByTestId("lesson-quorum")).toContainText("1 of 4");
+    expect(await download({ page }, "Save progress")).toBe(release.read("progress.txt"));
+  },
+  async "lecture.link"(page, release) {
+    await page.goto(release.link("lecture.link"));
+    await page.getByRole("button", { name: "Exit presentation" }).click();
+    await expectLecture(page, release);
+  },
+  async "session.link"(page, release) {
+    await page.goto(release.link("session.link"));
+    await expect(page.getByText("Why 3?").first()).toBeVisible();
+    await page.locator("[data-rest=here]").waitFor();
+    expect((await outcomeOf(page)).join("\n")).toBe(release.read("session.outcome").split("\n\n")[0]);
+  },
+  "sheet.link": handsIn("sheet.link", "leader.sheet"),
+  "homework.link": handsIn("homework.link", "own-lesson.homework"),
+  "assignment.link": opensLesson("assignment.link", 1),
+  "practice.link": opensLesson("practice.link", 0),
+};
+
+for (const name of readdirSync(RECORDINGS).filter((name) => name !== "record.mjs")) {
+  const directory = new URL(`${name}/`, RECORDINGS);
+  const files = readdirSync(directory);
+  const read = (file) => readFileSync(new URL(file, directory), "utf8");
+  const release = {
+    read,
+    has: (file) => files.includes(file),
+    lines: (file) => read(file).trimEnd().split("\n"),
+    link: (file) => `./${read(file).trimEnd()}`,
+    upload: (file) => ({ name: file, mimeType: "text/plain", buffer: Buffer.from(read(file)) }),
+  };
+  for (const file of files.filter((file) => !NOT_OPENED_HERE.test(file))) {
+    if (!CHECKS[file]) throw new Error(`no test opens ${name}/${file}`);
+    test(`released work: ${name}/${file} opens whole`, tierOf(name), ({ page }) => CHECKS[file](page, release));
+  }
+}
