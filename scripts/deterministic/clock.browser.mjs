@@ -62,7 +62,8 @@ export function installClock({ frameMs, readingMs, latency = 1 }) {
   for (const name of ["text", "arrayBuffer"]) deliverInTurn(Response.prototype, name);
   if (navigator.locks)
     Object.assign(navigator.locks, {
-      request: async (/** @type {string} */ _, /** @type {Function} */ hold) => (await hold)(),
+      request: async (/** @type {string} */ name, /** @type {object} */ _, /** @type {Function} */ hold) =>
+        (await hold)({ name }),
     });
   for (const type of ["scroll", "toggle", "resize", "pageshow"])
     addEventListener(type, (event) => event.isTrusted && event.stopImmediatePropagation(), true);

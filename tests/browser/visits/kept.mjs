@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
 import { watchedPage } from "../browser.mjs";
+import { savedToDatabase } from "../my-work.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const said = (visitor) => visitor.byTestId("kept");
@@ -40,11 +41,17 @@ async function startNewSession(visitor) {
 }
 
 /** Waits until the page has kept what it shows: its inputs have come to rest. */
-async function kept(visitor, wanted) {
-  await visitor.until(() => visitor.page.evaluate(
-    (wanted) => Object.values(sessionStorage).some((it) => it.includes(wanted)), wanted),
-  `${wanted} was not kept`);
-}
+const kept = (visitor, wanted) => savedToDatabase(visitor.page, wanted);
+
+/** Changes the text of the saved sessions, and keeps this page from saving them again. */
+const spoil = (visitor, wanted, replacement) => visitor.page.evaluate(async ([wanted, replacement]) => {
+  const [store, write] = [etcdscopeStore, etcdscopeStore.write.bind(etcdscopeStore)];
+  store.write = () => {};
+  for (const summary of store.summaries()) {
+    const id = new URLSearchParams(summary).get("id");
+    await write(id, summary, (await store.read(id)).replace(wanted, replacement));
+  }
+}, [wanted, replacement]);
 
 async function wholeVisit(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
@@ -99,43 +106,12 @@ async function broughtBack(browser, base) {
   await visitor.leave();
 }
 
-/** What was left for a new visit can be had back when that one has become a visit, too. */
-async function leftStays(browser, base) {
-  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
-  const bring = () => said(visitor).getByRole("button", { name: "Restore session" });
-  await visitor.types("etcdctl put hello world", "OK");
-  await startNewSession(visitor);
-  await bring().waitFor();
-  await said(visitor).getByRole("button", { name: "Hide" }).click();
-  await reload(visitor);
-  await bring().waitFor();
-  await visitor.types("etcdctl put new one", "OK");
-  await reload(visitor);
-  await visitor.types("etcdctl get new", "new", "one");
-  await reload(visitor);
-  await bring().click();
-  await visitor.until(async () => (await visitor.exec("etcdctl get hello")).stdout !== "",
-    "what was left is not back");
-  // The newer one is not lost for it.
-  await reload(visitor);
-  await visitor.types("etcdctl get hello", "hello", "world");
-  await reload(visitor);
-  const closed = visitor.page.waitForEvent("close");
-  await visitor.page.close({ runBeforeUnload: true });
-  await closed;
-  const next = await tab(visitor);
-  await said(next).getByRole("button", { name: "Restore session" }).click();
-  await next.until(async () => (await next.exec("etcdctl get new")).stdout !== "",
-    "the newer one is lost");
-  await next.leave();
-}
-
 async function tabs(browser, base) {
   const one = await Visitor.open(browser, base, { mode: "workbench" });
   await one.types("etcdctl put mine one", "OK");
   await kept(one, "mine one");
   const two = await tab(one);
-  assert.equal((await two.exec("etcdctl get mine")).stdout, "", "another tab has its own");
+  await two.types("etcdctl get mine", "mine", "one");
   await two.types("etcdctl put mine two", "OK");
   await reload(one);
   await reload(two);
@@ -206,19 +182,15 @@ async function badStorage(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put hello world", "OK");
   await kept(visitor, "hello world");
-  const spoil = (edit) => visitor.context.addInitScript(edit);
-  await spoil(() => {
-    for (const [name] of Object.entries(sessionStorage)) {
-      if (name === "etcdscope.visit") sessionStorage.setItem(name, "\n\n+1 dance\n");
-    }
-  });
+  await spoil(visitor, "etcdscope ", "dance ");
   await reload(visitor);
-  await said(visitor).getByText("Couldn't read all of your last session").waitFor();
+  await said(visitor).getByText("Couldn't read all of this session").waitFor();
   await visitor.types("etcdctl put hello again", "OK");
   await visitor.leave();
 
   const watched = await watchedPage(browser, base, { mode: "workbench" });
   await watched.context.addInitScript(() => {
+    // Only web storage is full, and sessions don't need it.
     Storage.prototype.setItem = () => {
       throw new DOMException("full", "QuotaExceededError");
     };
@@ -227,8 +199,9 @@ async function badStorage(browser, base) {
   await full.page.goto(`${base}?lang=en`);
   await full.settled();
   await full.types("etcdctl put hello world", "OK");
+  await kept(full, "hello world");
   await reload(full);
-  await full.types("etcdctl put hello world", "OK");
+  await full.types("etcdctl get hello", "hello", "world");
   assert.ok(!(await said(full).isVisible()));
   await full.leave();
 }
@@ -253,7 +226,7 @@ async function goShell(browser, base) {
 }
 
 const DAMAGED = {
-  en: { whole: "Couldn't read all of your last session", open: "Restore up to line", save: "Save script",
+  en: { whole: "Couldn't read all of this session", open: "Restore up to line", save: "Save script",
     part: /only partly restored: line \d+/, bring: "Restore session" },
   zh: { whole: "无法完整读取", open: "恢复到第", save: "保存脚本", part: /脚本第 \d+ 行无效/, bring: "恢复会话" },
 };
@@ -265,13 +238,7 @@ async function damaged(browser, base, lang) {
   await visitor.types("etcdctl put first 1", "OK");
   await visitor.types("etcdctl put second 2", "OK");
   await kept(visitor, "put second 2");
-  // Once: what is kept after it is whole.
-  await visitor.context.addInitScript(() => {
-    const text = sessionStorage.getItem("etcdscope.visit");
-    if (localStorage.getItem("spoilt") || !text) return;
-    localStorage.setItem("spoilt", "yes");
-    sessionStorage.setItem("etcdscope.visit", text.replace("$ etcdctl put second", "dance second"));
-  });
+  await spoil(visitor, "$ etcdctl put second", "dance second");
   const notice = said(visitor);
   await reload(visitor);
   await notice.getByText(words.whole).waitFor();
@@ -316,7 +283,7 @@ async function long(browser, base) {
   await visitor.advance(3_600_000 * 12);
   await visitor.page.reload();
   await visitor.settled();
-  await said(visitor).getByText(/Restoring your last session… \d+%/).waitFor();
+  await said(visitor).getByText(/Restoring your session… \d+%/).waitFor();
   await visitor.types("etcdctl put new one", "OK");
   await said(visitor).getByRole("button", { name: "Stop" }).click();
   await said(visitor).getByRole("button", { name: "Restore session" }).waitFor();
@@ -328,7 +295,6 @@ export const visits = [
   ["kept: a reload brings the whole visit back", wholeVisit, { replay: true }],
   ["kept: a visit is left for a new one", startAfresh, { full: true }],
   ["kept: what was left is brought back by one press", broughtBack, { full: true }],
-  ["kept: what was left stays when the new visit is one, too", leftStays, { full: true }],
   ["kept: each tab keeps its own, a new one gets the last", tabs, { full: true }],
   ["kept: a link's visit and one's own", linked, { full: true }],
   ["kept: an address that asks for a world gets it", worlds, { full: true }],

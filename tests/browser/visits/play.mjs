@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 
 import { ROOT } from "../browser.mjs";
+import { savedToDatabase } from "../my-work.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const unpacked = (name) => gunzipSync(readFileSync(join(ROOT, `tests/data/snapshots/${name}.gz`)));
@@ -40,9 +41,8 @@ async function reload(browser, base) {
   const visitor = await changed(browser, base);
   const hash = () => visitor.page.evaluate(() => etcdscope.exec("etcdctl get '' --prefix -w json"));
   const { stdout } = await hash();
-  await visitor.until(() => visitor.page.evaluate(() =>
-    Object.values(sessionStorage).some((text) => text.includes("/orders/1 changed"))), "kept");
-  const bytes = await visitor.page.evaluate(() => Object.values(sessionStorage).join("").length);
+  await savedToDatabase(visitor.page, "/orders/1 changed");
+  const bytes = JSON.stringify(await visitor.context.storageState({ indexedDB: true })).length;
   assert.ok(bytes < 5_000, `${bytes} characters are kept: nothing of the file`);
   await visitor.page.reload();
   await asked(visitor).waitFor();
@@ -74,8 +74,7 @@ async function elsewhere(browser, base) {
 
 async function unrelatedPage(browser, base) {
   const visitor = await changed(browser, base);
-  await visitor.until(() => visitor.page.evaluate(() =>
-    Object.values(sessionStorage).some((text) => text.includes("/orders/1 changed"))), "kept");
+  await savedToDatabase(visitor.page, "/orders/1 changed");
   await visitor.page.reload();
   await asked(visitor).waitFor();
   for (const name of ["Puzzles", "No space left"]) await visitor.page.getByRole("link", { name }).click();

@@ -182,12 +182,12 @@ async function resetAndQuorum(browser, base) {
   await learner.button("Start over").click();
   await learner.health("quorum", /5\/5/);
   await learner.page.reload();
-  await choose("Earlier clusters…");
-  await learner.page.getByRole("button", { name: /^3 servers, 1 command/ }).click();
+  await choose("Saved sessions…");
+  await learner.page.getByRole("button", { name: /3 servers, 1 command/ }).click();
   await learner.health("quorum", /3\/3/);
   await learner.enter("get mine", /^kept$/);
-  await choose("Earlier clusters…");
-  await learner.page.getByRole("button", { name: /^5 servers, 2 commands/ }).click();
+  await choose("Saved sessions…");
+  await learner.page.getByRole("button", { name: /5 servers, 2 commands/ }).click();
   await learner.health("quorum", /2\/5/);
   await learner.leave();
 }

@@ -2,14 +2,8 @@
 
 use etcdscope::session::script::parse_new_settings;
 use playground_logic::scene::PlaygroundScene;
-use ui_base::platform::storage::saved_work::WorkKind;
 
 use super::user::User;
-
-/// Gives the active session the key that it would otherwise get from the browser's `Math.random`.
-fn assign_key(user: &User, key: &str) {
-    user.set_panel_state("key", key.to_owned());
-}
 
 fn settings(members: usize) -> sim::Settings {
     parse_new_settings(&format!("members={members}")).expect("the settings are valid")
@@ -17,7 +11,6 @@ fn settings(members: usize) -> sim::Settings {
 
 fn playground_with_a_key() -> User {
     let user = User::in_playground();
-    assign_key(&user, "first");
     user.enter("put mine kept");
     user
 }
@@ -27,9 +20,8 @@ fn starting_over_can_be_undone_and_redone_after_a_reload() {
     let mut user = playground_with_a_key();
     let shown = |user: &User| (user.cluster().voters, user.revision());
     user.reset_cluster(settings(5));
-    assign_key(&user, "second");
     assert_eq!(shown(&user), (5, 1));
-    assert_eq!(WorkKind::Cluster.list().len(), 1);
+    assert_eq!(user.saved_work().len(), 1);
 
     user.reload();
     assert!(user.undo());
@@ -43,7 +35,6 @@ fn starting_over_can_be_undone_and_redone_after_a_reload() {
 fn command_after_the_undo_ends_the_chance_to_redo() {
     let user = playground_with_a_key();
     user.reset_cluster(settings(3));
-    assign_key(&user, "second");
     assert!(user.undo() && user.can_redo());
     assert_eq!(user.output_of("get mine"), "mine\nkept\n");
     assert!(!user.redo());
@@ -53,7 +44,6 @@ fn command_after_the_undo_ends_the_chance_to_redo() {
 fn undo_takes_back_own_commands_and_then_the_whole_scene() {
     let user = playground_with_a_key();
     user.open_scene(PlaygroundScene::Config, settings(3));
-    assign_key(&user, "second");
     user.assert_time_stands_still();
     let revision = user.revision();
     user.enter("put extra 1");

@@ -7,7 +7,7 @@ use ui_features::{
     link_notice::switch_session_label,
     tab::{self, Tab},
 };
-use ui_host::host::{PlaybackClock, Session, links::open_link};
+use ui_host::host::{PlaybackClock, Session, initial_session, links::open_link};
 
 use super::user::{User, lesson_text};
 
@@ -157,4 +157,38 @@ fn script_without_a_release_says_what_it_runs_on() {
     assert_eq!(block_on(open_link(&user, script)), Ok(true));
     let notice = user.screen().first(r#"[data-calm="true"]"#);
     notice.assert_contains("This script names no release");
+}
+
+#[test]
+fn link_that_the_user_added_to_is_kept_when_another_one_opens() {
+    let script = "etcdscope 9 release=3.7\n5s $ etcdctl put shared 1\nend 6s\n";
+    let mut user = User::in_playground();
+    for line in [Some("put first 1"), None, Some("put second 2"), None] {
+        assert_eq!(block_on(open_link(&user, script)), Ok(true));
+        line.map(|line| user.call_api(line));
+    }
+    let work = user.saved_work();
+    assert_eq!(work.len(), 2, "{work:?}");
+    assert!(work[0].contains("put first 1") && work[1].contains("put second 2"));
+}
+
+#[test]
+fn replaced_session_is_saved_once_more() {
+    let mut user = User::in_playground();
+    user.enter("put mine 1");
+    user.replace_session(initial_session::new_session());
+    assert!(user.saved_work().concat().contains("put mine 1"));
+}
+
+#[test]
+fn reload_returns_to_the_playground_after_many_lessons() {
+    let mut user = User::in_playground();
+    user.enter("put mine 1");
+    for _ in 0..15 {
+        user.open_lesson(&lesson_text("quorum"), 0);
+    }
+    user.reload();
+    user.select_tab(Tab::Playground);
+    assert_eq!(user.output_of("get mine"), "mine\n1\n");
+    assert_eq!(user.saved_work().len(), 1);
 }

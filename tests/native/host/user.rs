@@ -10,8 +10,8 @@ use ui_base::{
     platform::{announce::Verbosity, route::Mode},
     prefs::{Prefs, Theme},
 };
-use ui_features::{screens, tab::Tab};
-use ui_host::host::{Drafts, Host, PlaybackClock, Session, SessionSlot, initial_session};
+use ui_features::{persistence::document, screens, tab::Tab};
+use ui_host::host::{Document, Host, PlaybackClock, RestoredSession, Session, initial_session};
 use units::Micros;
 
 use super::element::Element;
@@ -24,8 +24,10 @@ const MAX_FRAMES: usize = 30_000;
 
 pub(super) struct User {
     host: Host,
-    /// Each session's slot, script and drafts, as of the last save.
-    stored: Vec<(SessionSlot, String, Drafts)>,
+    /// Whether each saved session counts as work, and its contents. Its index is its ID.
+    stored: Vec<(bool, String)>,
+    /// The IDs of the sessions that a reload restores.
+    open: Vec<String>,
 }
 
 impl Deref for User {
@@ -48,6 +50,7 @@ impl User {
         Self {
             host: new_host(mode),
             stored: Vec::new(),
+            open: Vec::new(),
         }
     }
 
@@ -179,24 +182,53 @@ impl User {
         self.read(Session::is_in_past)
     }
 
-    /// Does what the autosave does: without any work to save, the previous save stays.
+    /// Does what the autosave does.
     pub(super) fn save(&mut self) {
-        if self.is_worth_saving() {
-            self.stored =
-                self.map_sessions(|slot, session, drafts| (slot, session.script(), drafts.clone()));
-        }
+        let ids = self.host.save_sessions(&mut |unsaved| {
+            let id = unsaved.document.id.parse().unwrap_or(self.stored.len());
+            let contents = document::encode_contents(
+                &unsaved.session.script(),
+                &unsaved.drafts,
+                unsaved.speed,
+            );
+            self.stored
+                .resize(self.stored.len().max(id + 1), Default::default());
+            self.stored[id] = (unsaved.document.has_own_inputs, contents);
+            unsaved
+                .document
+                .mark_as_saved(id.to_string(), unsaved.session);
+        });
+        self.open = ids.unwrap_or_default();
+    }
+
+    /// Returns the scripts of the sessions that *My work* would list.
+    pub(super) fn saved_work(&mut self) -> Vec<&str> {
+        self.save();
+        let work = self.stored.iter().filter(|(is_work, _)| *is_work);
+        work.map(|(_, contents)| document::script_of(contents))
+            .collect()
     }
 
     /// Saves the sessions, and replays their scripts in a new host.
     pub(super) fn reload(&mut self) {
         self.save();
-        let replay = |(slot, script, drafts): &(SessionSlot, String, Drafts)| {
-            let session = Session::from_script(script).expect("the script replays");
-            (*slot, session, drafts.clone())
-        };
-        let restored = self.stored.iter().map(replay).collect();
+        let mut restored = self.open.iter().map(|id| {
+            let (is_work, contents) = &self.stored[id.parse::<usize>().expect("an ID is an index")];
+            let session =
+                Session::from_script(document::script_of(contents)).expect("the script replays");
+            let (drafts, speed) = document::decode_state(contents);
+            RestoredSession {
+                document: Document::stored(&session, id.clone(), false, *is_work),
+                session,
+                drafts,
+                speed,
+            }
+        });
         self.host = new_host(self.mode());
-        assert!(self.install_restored_sessions(restored, true, false));
+        if let Some(first) = restored.next() {
+            self.host.add_restored_sessions(restored.collect());
+            self.host.show_restored_session(first, true);
+        }
     }
 
     pub(super) fn screen(&self) -> Element {

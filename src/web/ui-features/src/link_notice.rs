@@ -32,8 +32,10 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
         SessionOrigin::CustomSettings => strings.rules().custom_cluster_opened,
         SessionOrigin::Counterexample => strings.rules().counterexample_opened,
         SessionOrigin::DatabaseCopy => strings.database_copy().copied,
-        SessionOrigin::Earlier => strings.saved_session().earlier_shown,
-        SessionOrigin::Own | SessionOrigin::Tour | SessionOrigin::Homework => "",
+        SessionOrigin::Own
+        | SessionOrigin::Tour
+        | SessionOrigin::Homework
+        | SessionOrigin::Sheet => "",
     };
     let (missing, unread, no_dialog) = (
         strings.rules().load_failed,
@@ -97,14 +99,14 @@ fn link_error_message(
 /// no such session.
 pub fn switch_session_label(host: &Host, strings: &'static Strings) -> Option<&'static str> {
     Some(match host.set_aside_origin()? {
-        SessionOrigin::Own | SessionOrigin::Tour | SessionOrigin::Homework => {
-            strings.share().back_to_own
-        }
+        SessionOrigin::Own
+        | SessionOrigin::Tour
+        | SessionOrigin::Homework
+        | SessionOrigin::Sheet => strings.share().back_to_own,
         SessionOrigin::Link => strings.share().back_to_shared,
         SessionOrigin::CustomSettings
         | SessionOrigin::Counterexample
-        | SessionOrigin::DatabaseCopy
-        | SessionOrigin::Earlier => strings.rules().back_to_other,
+        | SessionOrigin::DatabaseCopy => strings.rules().back_to_other,
     })
 }
 

@@ -7,7 +7,9 @@ use article::ArticleChecker;
 use lesson::{Lesson, TOUR, parse};
 use session::play::{CUSTOM_LESSON_FILE, LessonSource};
 use ui_base::platform::route::{Mode, Route, Screen};
-use ui_host::host::{Host, PlaybackClock, Session, SessionOrigin, initial_session};
+use ui_host::host::{
+    Drafts, Host, PlaybackClock, Session, SessionOrigin, initial_session, read_state,
+};
 
 /// The key under which the selected tab is saved with the session.
 const TAB_STATE_KEY: &str = "learn";
@@ -110,6 +112,12 @@ pub fn has_typed_on_first_screen(host: &Host) -> bool {
     host.panel_state(TAB_STATE_KEY) == FIRST_SCREEN && host.input_count() > 0
 }
 
+/// Whether these are the drafts of a session on which the tour runs.
+pub(crate) fn is_on_tour(drafts: &Drafts) -> bool {
+    !read_state(drafts, ui_host::host::STAGE_KEY).is_empty()
+        && read_state(drafts, TAB_STATE_KEY) != Tab::Playground.as_str()
+}
+
 /// The tour runs on the user's cluster if that is untouched, and otherwise on a cluster of its own.
 fn switch_to_tour(host: &Host) {
     // Up to release 2926b7da, the playground went on in the tour's session.
@@ -172,14 +180,14 @@ pub fn is_lesson_session(session: &Session) -> bool {
     session.is_guided() || ArticleChecker::article_text_of(session).is_some()
 }
 
-/// Returns from a lesson's or the tour's session to the user's own. Starts a new session if the
-/// user has none, as when a link opened the lesson.
+/// Returns from the session of a lesson, a lab sheet or the tour to the user's own. Starts a new session if
+/// the user has none, as when a link opened the lesson.
 pub(crate) fn leave_lesson(host: &Host) {
-    if host.read(is_lesson_session) || host.origin() == SessionOrigin::Tour {
-        host.switch_session_by_origin(
-            |session, origin| !is_lesson_session(session) && origin != SessionOrigin::Tour,
-            || Some(initial_session::new_session()),
-        );
+    let is_own = |session: &Session, origin| {
+        !is_lesson_session(session) && !matches!(origin, SessionOrigin::Tour | SessionOrigin::Sheet)
+    };
+    if !host.read(|session| is_own(session, host.origin())) {
+        host.switch_session_by_origin(is_own, || Some(initial_session::new_session()));
     }
 }
 

@@ -3,6 +3,8 @@
 //! They return `None` or do nothing if there is no browser (components render natively in tests) or
 //! if the browser denies access (such as storage in a sandboxed iframe).
 
+use std::sync::atomic::{AtomicU64, Ordering};
+
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use yew::prelude::*;
@@ -257,6 +259,13 @@ pub fn toggle_popover(id: &str) {
     }
 }
 
+/// Closes the open dialogs and menus.
+pub fn close_popovers() {
+    if let Some(popover) = query_selector(":popover-open") {
+        call_method(&popover, "hidePopover", &JsValue::UNDEFINED);
+    }
+}
+
 /// Waits for an element to be rendered, then focuses it and brings it into view.
 pub fn reveal_when_rendered(selector: String) {
     if IS_BROWSER {
@@ -382,6 +391,19 @@ pub fn download_bytes_on_click(event: &MouseEvent, bytes: &[u8]) {
     drop(js_sys::Reflect::set(&link, &"href".into(), &url.into()));
 }
 
+/// Downloads a file that was not ready when the user clicked, or that may be too large for a data URL.
+pub fn download_text(file_name: &str, text: &str) -> Option<()> {
+    let options = js_sys::JSON::parse(r#"{"type":"application/octet-stream"}"#).ok()?;
+    let parts = js_sys::Array::of1(&text.into());
+    let blob = construct("Blob", &js_sys::Array::of2(&parts, &options))?;
+    let url = web_sys::Url::create_object_url_with_blob(blob.unchecked_ref()).ok()?;
+    let link = document()?.create_element("a").ok()?;
+    link.set_attribute("href", &url).ok()?;
+    link.set_attribute("download", file_name).ok()?;
+    link.unchecked_into::<web_sys::HtmlElement>().click();
+    Some(())
+}
+
 /// Awaits a JavaScript promise. Returns `None` if it rejects or `value` is not a promise.
 pub async fn await_promise(value: JsValue) -> Option<JsValue> {
     let promise: js_sys::Promise = value.dyn_into().ok()?;
@@ -458,7 +480,21 @@ pub fn is_presenting() -> bool {
 
 /// Returns the Unix time in seconds, or 0 outside a browser.
 pub fn unix_time() -> u64 {
-    window().map_or(0, |_| (js_sys::Date::now() / 1_000.0) as u64)
+    unix_time_ms() / 1_000
+}
+
+pub fn unix_time_ms() -> u64 {
+    window().map_or(0, |_| js_sys::Date::now() as u64)
+}
+
+/// Returns a text that is unlikely to be returned again, here or in another browser.
+pub fn random_id() -> String {
+    static COUNT: AtomicU64 = AtomicU64::new(0);
+    let number = match IS_BROWSER {
+        true => js_sys::Math::random().to_bits(),
+        false => COUNT.fetch_add(1, Ordering::Relaxed),
+    };
+    format!("{number:x}")
 }
 
 /// Converts a Unix time in seconds so that formatting it as UTC gives the local time.

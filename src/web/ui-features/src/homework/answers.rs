@@ -8,7 +8,7 @@
 //! A session is homework only if it is bound to the current attempt. Any other session of the same lesson is
 //! practice.
 
-use super::{parts::NO_PARTS, version::LessonVersion};
+use super::{parts::earns_nothing, version::LessonVersion};
 use lesson::FIRST_EDITION;
 use session::{homework::AssignmentId, play::LessonSource};
 use ui_base::platform::storage::Key;
@@ -59,9 +59,11 @@ fn record_name(lesson: &LessonVersion, assignment: Option<AssignmentId>) -> Stri
     super::with_assignment_id(&name, assignment)
 }
 
-/// Returns whether the item `Key::Homework(name)` with this text holds nothing that a student did.
+/// Returns whether the item `Key::Homework(name)` with this text holds no answer, hint or finished step.
 pub fn is_blank_record(name: &str, text: &str) -> bool {
-    matches!(text, "" | VERSION | DISCARDED | NO_PARTS) || name.ends_with(ATTEMPT_ID)
+    matches!(text, "" | VERSION | DISCARDED)
+        || name.ends_with(ATTEMPT_ID)
+        || earns_nothing(name, text)
 }
 
 impl Answers {

@@ -10,6 +10,7 @@ use super::Answers;
 use crate::{
     discard_button::DiscardButton,
     i18n::FeatureStrings as _,
+    screens::NextStudent,
     send_buttons::{SendButtons, file_name_for},
 };
 use lesson::Lesson;
@@ -177,6 +178,7 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
             <div class="stack">{ result }</div>
             <DiscardButton label={strings.discard} about={strings.discard_about} confirm={strings.confirm_discard}
                 cancel={strings.keep_answers} {on_confirm} />
+            <NextStudent host={bar.host.clone()} words={bar.words} name={name.clone()} />
         </>
     }
 }

@@ -7,11 +7,11 @@
 
 use std::rc::Rc;
 
-use super::answers::ID_SEPARATOR;
+use super::{Answers, answers::ID_SEPARATOR};
 use crate::{
     class,
     puzzle_url::{custom_name, url_with_text},
-    share, share_url,
+    screens, share, share_url,
 };
 use gradebook::AnswerKey;
 use lesson::{
@@ -26,6 +26,7 @@ use ui_base::{
     assets,
     platform::route::{LESSON_PREFIX, Mode, Param, Route, Screen},
 };
+use ui_host::host::{Host, Session};
 use units::StateHash;
 
 const CUSTOM_LESSON: &str = "custom";
@@ -83,6 +84,25 @@ pub(crate) fn url_hides_answers() -> bool {
 async fn with_lesson_text(url: String, text: &str) -> Option<String> {
     let fragment = share::encode_fragment(text.as_bytes()).await?;
     Some(format!("{url}{LESSON_PREFIX}{fragment}"))
+}
+
+/// Returns the URL that opens the shown homework again. A custom lesson's own URL has lost its text by now.
+pub(crate) async fn route_of_shown_assignment(host: &Host) -> Option<Route> {
+    let is_shown = matches!(screens::current(host), Screen::Homework(_) | Screen::Custom);
+    let answers = Answers::of_session(host).filter(|_| is_shown)?;
+    let (name, fragment) = match host.read(Session::lesson)? {
+        LessonSource::Course(name) => (name, String::new()),
+        LessonSource::Own(text) => (
+            CUSTOM_LESSON.to_owned(),
+            with_lesson_text(String::new(), &text).await?,
+        ),
+    };
+    let screen = Screen::Homework(with_assignment_id(&name, answers.assignment()));
+    let mut route = Route::current().with_screen(Mode::Learn, &screen);
+    if answers.hides_right_answers() {
+        route = route.with(Param::Answers, HIDDEN_ANSWERS);
+    }
+    Some(Route::parse(&format!("{route}{fragment}")))
 }
 
 /// Returns the link that opens a teacher's lesson for practice.

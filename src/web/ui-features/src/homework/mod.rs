@@ -14,7 +14,7 @@ pub use hand_in::DIALOG_ID as HAND_IN_DIALOG_ID;
 pub use hand_in::HomeworkBar;
 pub(crate) use link::{
     Assignment, LinkOptions, assignment_in_url, assignment_link, homework_url, lesson_in_fragment,
-    own_lesson_link, url_hides_answers, with_assignment_id,
+    own_lesson_link, route_of_shown_assignment, url_hides_answers, with_assignment_id,
 };
 pub(crate) use parts::part_of;
 

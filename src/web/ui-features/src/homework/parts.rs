@@ -12,9 +12,10 @@ use session::{
 };
 
 const PARTS: &str = ".parts";
+const PART_SCRIPT: &str = ".part.";
 
 /// The value of [`PARTS`] until the student does something.
-pub(super) const NO_PARTS: &str = "0:0";
+const NO_PARTS: &str = "0:0";
 
 /// Release 0.1.0 kept only one session, the one with the most steps done, and that number.
 const SINGLE_SESSION: &str = ".session";
@@ -33,7 +34,13 @@ pub(crate) fn part_of(lesson: &Lesson, step: usize) -> usize {
 }
 
 fn script_suffix(part: usize) -> String {
-    format!(".part.{part}")
+    format!("{PART_SCRIPT}{part}")
+}
+
+/// Whether an item is a part's script, or a list of parts in which no step is done. Opening a part writes both.
+pub(super) fn earns_nothing(name: &str, text: &str) -> bool {
+    name.contains(PART_SCRIPT)
+        || (name.ends_with(PARTS) && text.split(' ').all(|word| word.ends_with(":0")))
 }
 
 impl Answers {

@@ -9,8 +9,8 @@ ui_base::texts! {
         "上次的会话已保存在此浏览器中。";
 
     storage_full: &'static str =
-        "This browser's storage is full or blocked, so your latest work will be lost when you close the tab.",
-        "浏览器的存储空间已满或被禁用，关闭标签页后，最近的内容会丢失。";
+        "This browser's storage is full or blocked, so your latest work is not saved. Export it, or make room in My work.",
+        "浏览器的存储空间已满或被禁用，最近的内容没有保存。请导出，或在“我的作品”里腾出空间。";
 
     /// The notice shown when a saved session can be restored, but the app crashed or hung during
     /// that session.
@@ -21,25 +21,22 @@ ui_base::texts! {
 
     /// The progress message during a restore. Takes the percentage.
     restoring: fn(u64) -> String =
-        |percent| format!("Restoring your last session… {percent}%"),
-        |percent| format!("正在恢复上次的会话… {percent}%");
+        |percent| format!("Restoring your session… {percent}%"),
+        |percent| format!("正在恢复会话… {percent}%");
 
     /// The screen reader announcement during a restore. Unlike `restoring`, it has no percentage,
     /// so it is read only once.
-    restoring_announcement: &'static str = "Restoring your last session.", "正在恢复上次的会话。";
+    restoring_announcement: &'static str = "Restoring your session.", "正在恢复会话。";
 
-    /// Shown while the user views the saved session, after they had started a new one.
-    earlier_shown: &'static str = "This is your earlier session.", "这是你之前的会话。";
-
-    /// Shown after a reload if another session can be restored.
-    earlier_saved: &'static str =
-        "An earlier session is saved in this browser.",
-        "此浏览器中还保存着一个更早的会话。";
+    /// Shown to a returning user. Takes the number of other sessions.
+    others: fn(usize) -> String =
+        |count| format!("This is your latest session. My work has {count} more."),
+        |count| format!("这是你最近的会话。“我的作品”里还有 {count} 个。");
 
     /// Shown when replaying the session produced a different state.
     differs: &'static str =
-        "Your last session was restored, but some results differ from the original.",
-        "已恢复上次的会话，但部分结果与原来不同。";
+        "This session was restored, but some results differ from the original.",
+        "已恢复会话，但部分结果与原来不同。";
 
     /// Shown after a partial restore. Takes the number of the first invalid line.
     partly_restored: fn(usize) -> String =
@@ -51,17 +48,9 @@ ui_base::texts! {
         },
         |line| format!("会话只恢复了一部分：脚本第 {line} 行无效。完整脚本仍保存在浏览器中。");
 
-    /// Appended to the notice if an earlier session can also be restored.
-    earlier_available: &'static str = " An earlier session is also saved.", "另有一个更早的会话可以恢复。";
-
-    /// Shown when the saved session was restored without replacing the current one.
-    restored_in_background: &'static str =
-        "Your last session is saved, but was not opened because you started a new one.",
-        "你已开始新的会话，因此没有打开上次的会话，它仍保存在浏览器中。";
-
     damaged: &'static str =
-        "Couldn't read all of your last session. The saved data has not been deleted.",
-        "无法完整读取上次的会话，保存的数据仍留在浏览器中。";
+        "Couldn't read all of this session. The saved data has not been deleted.",
+        "无法完整读取这个会话，保存的数据仍留在浏览器中。";
 
     /// The button that replays the script up to its first invalid line.
     open_up_to: fn(usize) -> String =

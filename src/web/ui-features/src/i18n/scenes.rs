@@ -95,7 +95,7 @@ ui_base::texts! {
         |count| format!("Empty cluster, {count} servers"),
         |count| format!("空集群，{count} 台");
 
-    earlier_clusters: &'static str = "Earlier clusters…", "之前的集群…";
+    saved_sessions: &'static str = "Saved sessions…", "保存的会话…";
 
     unknown: fn(&str) -> String =
         |name| format!("There is no scene named “{name}”. Choose one from the Scenes menu."),

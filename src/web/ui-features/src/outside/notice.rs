@@ -26,7 +26,7 @@ fn status_message(
         return Some(strings.recording_full.to_owned());
     }
     if programs.size_warning != SizeWarning::Nothing {
-        return Some((strings.size_warning)(programs.size_warning));
+        return Some(strings.link_nearly_full.to_owned());
     }
     match (programs.server_status, &programs.pause_impact) {
         (ServerStatus::Stopped, _) => Some(strings.server_stopped.to_owned()),

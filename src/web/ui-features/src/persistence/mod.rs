@@ -1,146 +1,140 @@
-//! Saves each browser tab's session and restores it after a reload, so that no work is lost.
+//! Saves every session as a document in the browser, and opens it again, so that no work is lost.
 //!
-//! A session is saved as the same script that shared links contain ([`serialize`]), and restored by
-//! replaying that script ([`restore`]). [`storage`] tracks which tab it belongs to. No data leaves
-//! the browser. If browser storage is unavailable, the app works without saving.
+//! A document has a script, as a link does, and the session's UI state ([`document`]). It is saved as its
+//! inputs arrive ([`autosave`]), and opened by replaying the script ([`restore`]). One tab writes a document
+//! at a time, and any other continues in a copy. Only the user deletes one that they have added to. No data
+//! leaves the browser. Without browser storage, the app works without saving.
 
+mod autosave;
 pub mod database_copy;
+pub mod document;
+mod migration;
 mod notice;
 mod restore;
-mod serialize;
-mod storage;
 
-pub use notice::{render_restore_notice, restore_latest_saved_session};
+pub use autosave::save_now;
+pub(crate) use migration::remove_old_sessions;
+pub use notice::render_restore_notice;
+pub(crate) use restore::{open_activity, open_session, retry_offered_session};
 
-use std::{cell::Cell, rc::Rc};
-
-use gloo::events::EventListener;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::share;
 use restore::RestoreMode;
-use storage::SavedSession;
 use ui_base::platform::{
     browser,
-    storage::{has_lost_work, saved_work},
+    route::{Param, Route, Screen, history},
+    storage::{
+        Key, saved_work,
+        sessions::{self, TabRecord},
+    },
 };
-use ui_host::host::{Host, RestoreStatus};
+use ui_host::host::{Host, RestoreStatus, link_id};
 
-/// The interval between checks for unsaved changes.
-const AUTOSAVE_POLL_MS: i32 = 1_500;
+/// How long a session that the user has added nothing to is kept for its tab.
+const UNTOUCHED_SESSION_LIFETIME_MS: u64 = 7 * 24 * 3_600_000;
 
-/// Saves this browser tab's sessions when they change.
-struct Autosaver {
-    host: Host,
-    /// The name of the Web Lock that this tab holds from its first save on. Other tabs use it to
-    /// detect a crash.
-    tab_lock_name: String,
-    save_state: Cell<serialize::AutosaveState>,
-    holds_tab_lock: Cell<bool>,
-    has_warned: Cell<bool>,
-}
-
-/// Restores this tab's last session, opens the shared link in the URL if there is one, and starts
-/// autosaving.
+/// Restores this tab's sessions, opens the shared link in the URL if there is one, and starts autosaving.
 pub fn restore_and_start_autosave(host: &Host) {
     saved_work::migrate_drafts();
-    let mut restored_from_link = false;
-    match storage::find_saved_session() {
-        Some(SavedSession::RestoreNow(text, is_link)) => {
-            restored_from_link = is_link;
-            restore::start_restore(host, &text, RestoreMode::Automatic);
-        }
-        Some(SavedSession::Offer(crashed)) => {
-            host.set_restore_status(RestoreStatus::Available { crashed });
-        }
-        None => {
-            let host = host.clone();
-            spawn_local(async move {
-                if let Some(text) = storage::find_crashed_session().await {
-                    restore::start_restore(&host, &text, RestoreMode::Automatic);
-                }
-            });
-        }
+    if migration::has_old_sessions() {
+        host.set_restore_status(RestoreStatus::Restoring { percent: 0 });
+        let host = host.clone();
+        spawn_local(async move {
+            migration::migrate().await;
+            sessions::reopen_startup_sessions().await;
+            restore_at_startup(&host);
+        });
+    } else {
+        restore_at_startup(host);
     }
-    if !restored_from_link {
+    autosave::start(host);
+}
+
+/// Returns the cluster settings in the URL.
+fn url_settings() -> String {
+    let values = [Param::Members, Param::World].map(|param| Route::current().get(param));
+    values
+        .map(Option::unwrap_or_default)
+        .join(" ")
+        .trim()
+        .into()
+}
+
+/// Returns this tab's record under its current URL.
+fn tab_record(sessions: Vec<String>, offered: String) -> TabRecord {
+    let fragment = Route::current().fragment();
+    TabRecord {
+        sessions,
+        offered,
+        url_settings: url_settings(),
+        link: fragment.as_deref().map(link_id).unwrap_or_default(),
+    }
+}
+
+fn restore_at_startup(host: &Host) {
+    let (route, tab) = (Route::current(), TabRecord::load());
+    let (mut opened, here) = (
+        sessions::take_startup_sessions(),
+        tab_record(Vec::new(), String::new()),
+    );
+    let suits_url = |saved: &str| here.url_settings.is_empty() || here.url_settings == saved;
+    let first = opened.first().map(|first| first.summary.clone());
+    let (mut offered, mut others, crashed) = (String::new(), 0, Key::CrashFlag.get().is_some());
+    let shows_first = match (&tab, first) {
+        (_, Some(first)) if crashed => {
+            offered = first.id;
+            for session in opened.drain(..) {
+                sessions::release(&session.summary.id);
+            }
+            false
+        }
+        (Some(tab), Some(first)) if !suits_url(&tab.url_settings) => {
+            offered = first.id;
+            false
+        }
+        (Some(tab), first) => {
+            offered.clone_from(&tab.offered);
+            first.is_some_and(|first| tab.sessions.first() == Some(&first.id))
+        }
+        (None, Some(first)) => {
+            if matches!(route.screen(), Screen::Start | Screen::Playground) {
+                others = sessions::work().len().saturating_sub(1);
+            }
+            suits_url(&first.url_settings) && !route.has_session()
+        }
+        (None, None) => false,
+    };
+    remove_untouched_sessions(tab.as_ref());
+    restore::offer(host, offered, crashed);
+    if !opened.is_empty() {
+        let mode = RestoreMode::Startup {
+            shows_first,
+            others,
+        };
+        restore::start(host, opened, mode);
+    }
+    if !(shows_first && tab.is_some_and(|tab| tab.link == here.link)) {
         share::open_link_in_url(host);
     }
-    start_autosave(host);
 }
 
-/// Saves the sessions periodically, and whenever the page is hidden, shown or closed.
-fn start_autosave(host: &Host) {
-    let (Some(window), Some(document)) = (browser::window(), browser::document()) else {
-        return;
-    };
-    let autosaver = Rc::new(Autosaver {
-        host: host.clone(),
-        tab_lock_name: format!("etcdscope {}", js_sys::Math::random()),
-        save_state: Cell::default(),
-        holds_tab_lock: Cell::new(false),
-        has_warned: Cell::new(false),
-    });
-    EventListener::new(&window, "pageshow", |event| {
-        if js_sys::Reflect::get(event, &"persisted".into()).is_ok_and(|cached| cached.is_truthy()) {
-            storage::reopen_tab();
-        }
-    })
-    .forget();
-    let saver = autosaver.clone();
-    EventListener::new(&window, "pagehide", move |_| saver.save(true, true)).forget();
-    // The loader asks for a save before the app may have to pause, because a paused app cannot save.
-    for event in ["visibilitychange", "etcdscope-save"] {
-        let saver = autosaver.clone();
-        EventListener::new(&document, event, move |_| saver.save(true, false)).forget();
-    }
-    spawn_local(async move {
-        loop {
-            browser::sleep_ms(AUTOSAVE_POLL_MS).await;
-            autosaver.save(false, false);
-        }
-    });
-}
-
-impl Autosaver {
-    /// Saves unsaved changes once input has settled, or without waiting if `immediately` is set.
-    /// `is_closing` means that the page is being unloaded.
-    fn save(&self, immediately: bool, is_closing: bool) {
-        if browser::element_exists(".boot[role=alert]") {
-            return storage::set_crash_flag(true);
-        }
-        if self.host.restore_status() == RestoreStatus::Abandoned {
-            return;
-        }
-        if let Some(text) =
-            serialize::serialize_sessions_if_due(&self.host, &self.save_state, immediately)
+/// Deletes the old sessions that the user added nothing to, whose tabs are presumably closed.
+fn remove_untouched_sessions(tab: Option<&TabRecord>) {
+    let now = browser::unix_time_ms();
+    for summary in sessions::summaries() {
+        let is_old = now.saturating_sub(summary.time_ms) > UNTOUCHED_SESSION_LIFETIME_MS;
+        if is_old && !summary.is_work && !tab.is_some_and(|tab| tab.sessions.contains(&summary.id))
         {
-            if !self.holds_tab_lock.replace(true) {
-                storage::acquire_tab_lock(&self.tab_lock_name);
-            }
-            storage::save_session(&text, &self.tab_lock_name, is_closing);
-            storage::set_crash_flag(false);
-        } else if is_closing {
-            storage::set_crash_flag(false);
-        }
-        let is_restoring = matches!(self.host.restore_status(), RestoreStatus::Restoring { .. });
-        if has_lost_work()
-            && !is_restoring
-            && !browser::is_in_iframe()
-            && !self.has_warned.replace(true)
-        {
-            self.host.set_restore_status(RestoreStatus::StorageFull);
+            sessions::remove(&summary.id);
         }
     }
 }
 
-/// Saves the current session and moves it to the list of earlier sessions, from which the user can
-/// restore it after starting a new one.
-pub fn archive_current_session(host: &Host) {
-    host.list_as_earlier_cluster();
-    let save_state = Cell::default();
-    if let Some(text) = serialize::serialize_sessions_if_due(host, &save_state, true) {
-        storage::save_session(&text, "", false);
-    }
-    storage::archive_current_session();
+/// Reloads the page with a new session, and offers the current one.
+pub fn start_new_session(host: &Host, members: Option<usize>) {
+    save_now(host);
     host.set_restore_status(RestoreStatus::Abandoned);
+    tab_record(Vec::new(), host.document_id()).save();
+    history::reload_with_new_session(members);
 }

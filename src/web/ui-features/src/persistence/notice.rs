@@ -1,38 +1,28 @@
-//! The notice about a saved session, with buttons to restore it, cancel the restore, or start a new
-//! session.
+//! The notice about a saved session, with buttons to restore it, cancel the restore, or see the others.
 
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{
-    archive_current_session,
-    restore::{self, RestoreMode},
-    serialize, storage,
-};
+use super::{database_copy, document::script_of, restore, start_new_session};
 use crate::{
     i18n::{FeatureStrings as _, saved_session::SavedSessionStrings},
-    persistence::database_copy,
+    screens,
 };
 use ui_base::{
-    components::Button,
+    components::{Button, Size, Target, Variant},
     i18n::Strings,
     platform::{
         announce::Announcement,
         browser,
-        route::{Mode, Screen, history},
+        route::{Mode, Screen},
+        storage::sessions,
     },
 };
 use ui_host::host::{Host, ReplayOutcome, RestoreStatus};
 
 /// Returns the message that describes the state of the restore, or `None` if there is nothing to
-/// report. A session that comes back as it was needs no message.
+/// report. A user's only session needs no message if it comes back as it was.
 fn status_message(host: &Host, strings: &SavedSessionStrings) -> Option<String> {
-    let another_suffix = |another| {
-        if another {
-            strings.earlier_available
-        } else {
-            ""
-        }
-    };
     Some(match host.restore_status() {
         // The message is obsolete once the user has entered new input or gone to another session.
         RestoreStatus::Restored {
@@ -41,48 +31,37 @@ fn status_message(host: &Host, strings: &SavedSessionStrings) -> Option<String> 
         RestoreStatus::Idle | RestoreStatus::Abandoned | RestoreStatus::NeedsFile => return None,
         RestoreStatus::Available { crashed: false } => strings.available.to_owned(),
         RestoreStatus::Available { crashed: true } => strings.crashed.to_owned(),
-        RestoreStatus::Restoring { percent, .. } => (strings.restoring)(percent),
+        RestoreStatus::Restoring { percent } => (strings.restoring)(percent),
         RestoreStatus::Restored {
             outcome: ReplayOutcome::StoppedAtLine(line),
             ..
         } => (strings.partly_restored)(line),
         RestoreStatus::Restored {
             outcome: ReplayOutcome::Diverged,
-            has_other_saved: another,
             ..
-        } => format!("{}{}", strings.differs, another_suffix(another)),
-        RestoreStatus::Restored {
-            has_other_saved, ..
-        } => has_other_saved.then(|| strings.earlier_saved.to_owned())?,
+        } => strings.differs.to_owned(),
+        RestoreStatus::Restored { others, .. } => {
+            (others > 0 && host.page().is_none()).then(|| (strings.others)(others))?
+        }
         RestoreStatus::StorageFull => strings.storage_full.to_owned(),
-        RestoreStatus::RestoredInBackground => strings.restored_in_background.to_owned(),
-        RestoreStatus::Damaged {
-            has_other_saved: another,
-            ..
-        } => format!("{}{}", strings.damaged, another_suffix(another)),
+        RestoreStatus::Damaged { .. } => strings.damaged.to_owned(),
     })
 }
 
 /// Whether the page is a lesson, a challenge or another one that has nothing to do with the saved
 /// free-play session.
 fn is_on_other_page(host: &Host, screen: &Screen) -> bool {
-    host.mode() == Mode::Learn && !matches!(screen, Screen::Start | Screen::Playground)
+    host.mode() == Mode::Learn
+        && !matches!(screen, Screen::Start | Screen::Playground | Screen::MyWork)
 }
 
 /// Renders the notice about the saved session. The element is rendered even while empty, and its
-/// text is announced to screen readers from the first render on. `export_button` renders the way out
-/// when storage is full.
-pub fn render_restore_notice(
-    host: &Host,
-    screen: &Screen,
-    strings: &'static Strings,
-    export_button: impl FnOnce() -> Html,
-) -> Html {
-    let file_prompt = database_copy::missing_file_prompt(host, strings).filter(|_| {
-        host.restore_status() == RestoreStatus::NeedsFile && !is_on_other_page(host, screen)
+/// text is announced to screen readers from the first render on.
+pub fn render_restore_notice(host: &Host, words: &'static Strings) -> Html {
+    let (strings, status) = (words.saved_session(), host.restore_status());
+    let file_prompt = database_copy::missing_file_prompt(host, words).filter(|_| {
+        status == RestoreStatus::NeedsFile && !is_on_other_page(host, &screens::current(host))
     });
-    let strings = strings.saved_session();
-    let status = host.restore_status();
     let prompt_text = file_prompt.as_ref().map(|(text, _)| text.clone());
     let text = status_message(host, strings).or(prompt_text);
     let is_shown = text.is_some();
@@ -103,100 +82,47 @@ pub fn render_restore_notice(
             <p role="status" aria-live="off">{ text }<Announcement first={true} text={announcement} /></p>
             if is_shown {
                 { match status {
-                    RestoreStatus::Available { .. } => button(strings.restore, restore_latest_saved_session),
-                    RestoreStatus::Restoring { .. } => button(strings.stop, cancel_restore),
-                    // Don't offer a restore here: it would pick the same partly restored session
-                    // again.
-                    RestoreStatus::Restored { has_other_saved: true, outcome, .. } if !matches!(outcome, ReplayOutcome::StoppedAtLine(_)) => button(strings.restore, restore_latest_saved_session),
-                    RestoreStatus::Restored { .. } => button(strings.new_session, start_new_session),
-                    RestoreStatus::RestoredInBackground => html! {
-                        if host.set_aside_origin().is_some() { { button(strings.restore, open_background_session) } }
-                    },
+                    RestoreStatus::Available { .. } => button(strings.restore, restore::retry_offered_session),
+                    RestoreStatus::Restoring { .. } => button(strings.stop, restore::cancel),
+                    RestoreStatus::Restored { others: 1.., .. } => button(words.my_work().title, |host| screens::open(host, Screen::MyWork)),
+                    RestoreStatus::Restored { .. } => button(strings.new_session, |host| start_new_session(host, None)),
                     RestoreStatus::NeedsFile => html! {
                         <>
                             { file_prompt.map(|(_, choose)| choose) }
-                            { render_download_link(strings.save) }
+                            { render_download_link(host, strings.save) }
                         </>
                     },
-                    RestoreStatus::Damaged { line, has_other_saved: another } => html! {
+                    RestoreStatus::Damaged { line } => html! {
                         <>
                             if let Some(line) = line {
-                                { labeled_button((strings.open_up_to)(line), restore_saved_session_up_to_error) }
+                                { labeled_button((strings.open_up_to)(line), restore::open_offered_session_up_to_error) }
                             }
-                            { render_download_link(strings.save) }
-                            if another {
-                                { button(strings.restore, restore_next_saved_session) }
-                            }
+                            { render_download_link(host, strings.save) }
                         </>
                     },
-                    RestoreStatus::StorageFull => export_button(),
-                    _ => Html::default(),
+                    RestoreStatus::StorageFull => screens::render_export_button(host, words, Variant::Normal, Size::Medium),
+                    RestoreStatus::Idle | RestoreStatus::Abandoned => Html::default(),
                 } }
                 if !matches!(status, RestoreStatus::Restoring { .. }) {
-                    { button(strings.dismiss, dismiss_notice) }
+                    { button(strings.dismiss, |host| host.set_restore_status(RestoreStatus::Idle)) }
                 }
             }
         </div>
     }
 }
 
-fn render_download_link(label: &'static str) -> Html {
-    html! {
-        <a class="button" href="#" download="etcdscope.txt" onclick={download_latest_saved_session}>{ label }</a>
-    }
-}
-
-/// Restores the first of this tab's earlier sessions, which is normally the most recent one.
-pub fn restore_latest_saved_session(host: &Host) {
-    if let Some(text) = storage::first_earlier_session() {
-        restore::start_restore(host, &text, RestoreMode::Requested);
-    }
-}
-
-/// Restores as much as possible of a damaged saved session, by replaying its script up to the first
-/// invalid line.
-fn restore_saved_session_up_to_error(host: &Host) {
-    if let Some(text) = storage::first_earlier_session() {
-        restore::start_restore(host, &text, RestoreMode::RequestedUpToError);
-    }
-}
-
-/// Skips the damaged session and restores the next earlier one.
-fn restore_next_saved_session(host: &Host) {
-    storage::rotate_earlier_sessions();
-    restore_latest_saved_session(host);
-}
-
-/// Downloads the script of the first earlier session, which could not be restored.
-fn download_latest_saved_session(event: MouseEvent) {
-    let text = storage::first_earlier_session().unwrap_or_default();
-    browser::download_text_on_click(
-        &event,
-        &serialize::split_sessions(&text).join("# next session\n"),
-    );
-}
-
-fn open_background_session(host: &Host) {
-    dismiss_notice(host);
-    host.swap_with_set_aside_session();
-}
-
-fn cancel_restore(host: &Host) {
-    if let RestoreStatus::Restoring {
-        requested: false, ..
-    } = host.restore_status()
-    {
-        storage::archive_current_session();
-    }
-    host.set_restore_status(RestoreStatus::Available { crashed: false });
-}
-
-/// Hides the notice. The session stays saved and can be restored later.
-fn dismiss_notice(host: &Host) {
-    host.set_restore_status(RestoreStatus::Idle);
-}
-
-fn start_new_session(host: &Host) {
-    archive_current_session(host);
-    history::reload_with_new_session(None);
+/// Renders the link to the script of a session that could not be restored.
+fn render_download_link(host: &Host, label: &'static str) -> Html {
+    const FILE_NAME: &str = "etcdscope.txt";
+    let id = restore::offered_id(host);
+    let onclick = move |event: MouseEvent| {
+        event.prevent_default();
+        let id = id.clone();
+        spawn_local(async move {
+            if let Some(contents) = sessions::read(&id).await {
+                browser::download_text(FILE_NAME, script_of(&contents));
+            }
+        });
+    };
+    html! { <Button target={Target::generated_file(FILE_NAME)} {onclick}>{ label }</Button> }
 }

@@ -1,21 +1,30 @@
-//! Restores saved sessions by replaying their scripts. A short replay finishes before the first
-//! render. A longer one continues in time slices while the app stays usable.
+//! Opens saved sessions by replaying their scripts. A short replay finishes before the first render. A longer
+//! one continues in time slices while the app stays usable.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 
 use wasm_bindgen_futures::spawn_local;
 
-use super::{
-    serialize::{self, decode_ui_state, split_sessions},
-    storage,
+use super::document::{Activity, decode_state, script_of};
+use crate::screens;
+use session::{
+    Session,
+    script::{Playback, ScriptError},
 };
-use session::script::{Playback, ScriptError};
 use ui_base::{
     assets,
-    platform::{browser, route::history},
+    platform::{
+        browser,
+        route::history,
+        storage::{
+            Key,
+            sessions::{self, Opened},
+        },
+    },
 };
 use ui_host::host::{
-    FRAME_BUDGET_MS, Host, ReplayOutcome, ReplayedSession, RestoreStatus, links, missing_file,
+    Document, FRAME_BUDGET_MS, Host, ReplayOutcome, RestoreStatus, RestoredSession, links,
+    missing_file,
 };
 
 /// The longest time that a replay may delay the first render.
@@ -24,242 +33,315 @@ const STARTUP_BUDGET_MS: f64 = 400.0;
 /// The number of events that are replayed between two checks of the wall clock.
 const EVENTS_PER_CLOCK_CHECK: u64 = 500;
 
-/// A restore in progress, which replays the saved sessions one after another.
-struct Restorer {
-    host: Host,
-    /// The scripts that have yet to be replayed, with the next one last.
-    pending_scripts: Vec<String>,
-    current_playback: Playback,
-    /// The script that is being replayed.
-    current_script: String,
-    replayed: Vec<ReplayedSession>,
-    /// The scripts of inactive sessions that could not be parsed or replayed.
-    unreadable_scripts: Vec<String>,
-    /// The outcome of replaying the session that was active when it was saved.
-    outcome: ReplayOutcome,
-    mode: RestoreMode,
+/// The number of a lesson's latest sessions among which it looks for one to resume.
+const MAX_SESSIONS_PER_ACTIVITY: usize = 32;
+
+thread_local! {
+    /// The ID of the session that the notice is about.
+    static OFFERED: RefCell<String> = RefCell::default();
+    /// Counts the restores, so that only the latest goes on.
+    static ATTEMPT: Cell<u32> = const { Cell::new(0) };
 }
 
-/// Whether a restore is automatic or was requested by the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum RestoreMode {
-    Automatic,
-    /// The user requested the restore, so it replaces any session that was started in the meantime.
+    /// The tab's sessions. `others` is the number of further ones to mention.
+    Startup { shows_first: bool, others: usize },
+    /// One session that the user has chosen.
     Requested,
-    /// Like `Requested`, but replays the script only up to its first invalid line.
+    /// Like `Requested`, but replays the script only up to its first invalid line, as a copy.
     RequestedUpToError,
 }
 
-impl RestoreMode {
-    fn create_playback(self, host: &Host, text: &str) -> Result<Playback, ScriptError> {
-        let mut playback = match self {
-            Self::Automatic | Self::Requested => Playback::new(text)?,
-            Self::RequestedUpToError => Playback::new_stopping_at_first_error(text),
-        };
-        host.supply_cached_files(&mut playback);
-        Ok(playback)
+/// A restore in progress, which replays the sessions one after another.
+struct Restorer {
+    host: Host,
+    mode: RestoreMode,
+    attempt: u32,
+    /// The sessions that have yet to be replayed, with the next one last.
+    pending: Vec<Opened>,
+    playback: Option<Playback>,
+    /// What the notice said before the restore, and says again unless there is news.
+    earlier_status: RestoreStatus,
+    /// The first session's ID, until its replay has ended.
+    first_id: Option<String>,
+    /// The result of that replay, or else the status that explains its failure.
+    first: Option<Result<(RestoredSession, ReplayOutcome), RestoreStatus>>,
+    others: Vec<RestoredSession>,
+}
+
+/// Returns the ID of the session that the notice offers, or an empty string.
+pub(super) fn offered_id(host: &Host) -> String {
+    match host.restore_status() {
+        RestoreStatus::Available { .. }
+        | RestoreStatus::Damaged { .. }
+        | RestoreStatus::NeedsFile => OFFERED.with_borrow(String::clone),
+        _ => String::new(),
     }
 }
 
-/// Starts restoring the sessions saved in `text`, after downloading anything that their replay
-/// needs.
-pub(super) fn start_restore(host: &Host, text: &str, mode: RestoreMode) {
-    storage::set_crash_flag(true);
-    if !assets::needs_assets(text) {
-        return replay_sessions(host, text, mode);
-    }
-    let percent = 0;
-    let is_requested = mode != RestoreMode::Automatic;
-    host.set_restore_status(RestoreStatus::Restoring {
-        percent,
-        requested: is_requested,
+/// Shows a notice that offers this session, if it is in *My work*.
+pub(super) fn offer(host: &Host, id: String, crashed: bool) {
+    let is_listed = sessions::summary(&id).is_some_and(|summary| summary.is_work);
+    OFFERED.set(id);
+    host.set_restore_status(match is_listed {
+        true => RestoreStatus::Available { crashed },
+        false => RestoreStatus::Idle,
     });
-    let (host, text) = (host.clone(), text.to_owned());
-    spawn_local(async move {
-        links::fetch_assets_for_recording(&host, &text).await;
-        if matches!(host.restore_status(), RestoreStatus::Restoring { .. }) {
-            replay_sessions(&host, &text, mode);
-        }
-    });
 }
 
-fn replay_sessions(host: &Host, text: &str, mode: RestoreMode) {
-    let before_first_render = host.session_id() == 0 && !browser::element_exists(".learn");
-    let mut scripts = split_sessions(text);
-    scripts.reverse();
-    let text = scripts.pop().unwrap_or_default();
-    let restorer = mode.create_playback(host, &text).and_then(|playback| {
-        let mut restorer = Restorer {
-            host: host.clone(),
-            pending_scripts: scripts,
-            current_playback: playback,
-            current_script: text.clone(),
-            replayed: Vec::new(),
-            unreadable_scripts: Vec::new(),
-            outcome: ReplayOutcome::Identical,
-            mode,
-        };
-        let budget_ms = if before_first_render {
-            STARTUP_BUDGET_MS
-        } else {
-            FRAME_BUDGET_MS
-        };
-        let done = restorer.replay_until(browser::wall_ms() + budget_ms)?;
-        Ok((restorer, done))
-    });
-    match restorer {
-        Ok((restorer, true)) => finish_restore(host, restorer, before_first_render),
-        Ok((restorer, false)) => {
-            host.set_restore_status(restorer.progress_status());
-            spawn_local(continue_restore_in_background(host.clone(), restorer));
-        }
-        Err(error) => report_restore_failure(host, mode, &text, &error),
-    }
+/// Stops the restore in progress, and offers its session.
+pub(super) fn cancel(host: &Host) {
+    offer(host, OFFERED.with_borrow(String::clone), false);
 }
 
-async fn continue_restore_in_background(host: Host, mut restorer: Restorer) {
-    loop {
-        browser::sleep_ms(0).await;
-        // The user may have canceled the restore.
-        if !matches!(host.restore_status(), RestoreStatus::Restoring { .. }) {
-            return;
-        }
-        let slice = if host.input_count() == 0 {
-            links::REPLAY_SLICE_MS
-        } else {
-            FRAME_BUDGET_MS
-        };
-        match restorer.replay_until(browser::wall_ms() + slice) {
-            Ok(true) => return finish_restore(&host, restorer, false),
-            Ok(false) => host.set_restore_status(restorer.progress_status()),
-            Err(error) => {
-                return report_restore_failure(
-                    &host,
-                    restorer.mode,
-                    &restorer.current_script,
-                    &error,
-                );
-            }
-        }
-    }
+/// Opens the session that the notice is about.
+pub(crate) fn retry_offered_session(host: &Host) {
+    open_session(host, offered_id(host));
 }
 
-/// Reports that a saved session can't be replayed completely. The session stays stored, so that the
-/// user can retry or download its script.
-fn report_restore_failure(host: &Host, mode: RestoreMode, text: &str, error: &ScriptError) {
-    if mode == RestoreMode::Automatic {
-        storage::archive_current_session();
+pub(super) fn open_offered_session_up_to_error(host: &Host) {
+    request(host, offered_id(host), RestoreMode::RequestedUpToError);
+}
+
+/// Shows a saved session. If another tab has it open, this one continues in a copy.
+pub(crate) fn open_session(host: &Host, id: String) {
+    screens::stop_tour(host);
+    if host.switch_to_document(&id) {
+        if offered_id(host) == id {
+            host.set_restore_status(RestoreStatus::Idle);
+        }
+        screens::show_active_session(host);
     } else {
-        storage::set_crash_flag(false);
+        request(host, id, RestoreMode::Requested);
     }
-    if let Some(file) = missing_file(error) {
-        host.set_file_needed_to_open_session(file);
-        return host.set_restore_status(RestoreStatus::NeedsFile);
-    }
-    let valid_prefix = Playback::new_stopping_at_first_error(text);
-    let branches = &valid_prefix.script().branches;
-    let has_inputs = branches.iter().any(|branch| !branch.inputs.is_empty());
-    host.set_restore_status(RestoreStatus::Damaged {
-        line: has_inputs.then_some(error.line),
-        has_other_saved: storage::has_several_earlier_sessions(),
+}
+
+fn request(host: &Host, id: String, mode: RestoreMode) {
+    let host = host.clone();
+    spawn_local(async move {
+        match sessions::open(&id).await {
+            Some(opened) => start(&host, vec![opened], mode),
+            None => screens::report_unreadable_session(&host),
+        }
     });
 }
 
-fn finish_restore(host: &Host, restorer: Restorer, before_first_render: bool) {
-    let (outcome, is_requested) = (restorer.outcome, restorer.mode != RestoreMode::Automatic);
-    if is_requested {
-        // Clear the status first, because sessions are not serialized while a restore is in
-        // progress.
-        host.set_restore_status(RestoreStatus::Idle);
-        let replaced_script = serialize::serialize_sessions_if_due(host, &Cell::default(), true);
-        storage::update_storage_after_restore(
-            replaced_script.as_deref(),
-            restorer.mode == RestoreMode::Requested,
-        );
+/// Opens an activity's saved sessions behind those of this tab, so that the activity can resume one.
+pub(crate) async fn open_activity(host: &Host, activity: Activity) {
+    let (activity, mut wanted) = (activity.to_string(), sessions::work());
+    wanted.retain(|summary| summary.activity == activity);
+    for summary in wanted.iter().take(MAX_SESSIONS_PER_ACTIVITY) {
+        if !host.is_document_open(&summary.id)
+            && let Some(opened) = sessions::open(&summary.id).await
+            && let Some(session) =
+                links::replay_in_background(host, script_of(&opened.contents)).await
+        {
+            host.add_restored_sessions(vec![to_restored(session, opened)]);
+        }
     }
-    restorer
-        .unreadable_scripts
-        .iter()
-        .for_each(|text| storage::append_earlier_session(text));
-    let becomes_active = is_requested || host.input_count() == 0;
-    let status =
-        if !host.install_restored_sessions(restorer.replayed, before_first_render, is_requested) {
-            storage::archive_current_session();
-            RestoreStatus::Available { crashed: false }
-        } else if becomes_active {
-            RestoreStatus::Restored {
-                session_id: host.session_id(),
-                inputs: host.input_count(),
-                outcome,
-                has_other_saved: storage::has_earlier_session(),
-            }
-        } else {
-            RestoreStatus::RestoredInBackground
-        };
-    host.list_restored_work();
-    host.set_restore_status(status);
-    // The router would do this only after the session that was saved last has been shown.
-    if !before_first_render
-        && host.is_screen_request_waiting()
-        && let Some(entry) = history::current_entry()
-    {
-        host.resume_session(&entry.session_key);
+}
+
+fn to_restored(session: Session, opened: Opened) -> RestoredSession {
+    let ((drafts, speed), summary) = (decode_state(&opened.contents), opened.summary);
+    RestoredSession {
+        document: Document::stored(&session, summary.id, !opened.is_owned, summary.is_work),
+        session,
+        drafts,
+        speed,
     }
+}
+
+/// Starts restoring sessions, after downloading anything that their replay needs.
+pub(super) fn start(host: &Host, mut pending: Vec<Opened>, mode: RestoreMode) {
+    let before_first_render = host.session_id() == 0 && !browser::element_exists(".learn");
+    let first_id = pending.first().map(|first| first.summary.id.clone());
+    let earlier_status = match (mode, host.restore_status()) {
+        (RestoreMode::Startup { .. }, status @ RestoreStatus::Available { .. }) => status,
+        _ => {
+            OFFERED.set(first_id.clone().unwrap_or_default());
+            RestoreStatus::Idle
+        }
+    };
+    pending.reverse();
+    ATTEMPT.update(|count| count + 1);
+    Key::CrashFlag.set("1");
+    let mut restorer = Restorer {
+        host: host.clone(),
+        mode,
+        attempt: ATTEMPT.get(),
+        pending,
+        playback: None,
+        earlier_status,
+        first_id,
+        first: None,
+        others: Vec::new(),
+    };
+    let needs_assets = |opened: &Opened| assets::needs_assets(script_of(&opened.contents));
+    let budget_ms = match before_first_render {
+        true => STARTUP_BUDGET_MS,
+        false => FRAME_BUDGET_MS,
+    };
+    if !restorer.pending.iter().any(needs_assets) && restorer.replay_for(budget_ms) {
+        return restorer.finish(before_first_render);
+    }
+    restorer.report_progress();
+    spawn_local(restorer.continue_in_background());
 }
 
 impl Restorer {
-    /// Replays until the wall clock reaches `until_ms`. Returns whether all sessions are finished.
-    /// Only a failure in the first session is an error.
-    fn replay_until(&mut self, until_ms: f64) -> Result<bool, ScriptError> {
-        while browser::wall_ms() < until_ms {
-            match self
-                .current_playback
-                .play_next_events(EVENTS_PER_CLOCK_CHECK)
-            {
-                Ok(false) => continue,
-                Ok(true) => self.collect_finished_session(),
-                Err(error) if self.replayed.is_empty() => return Err(error),
-                Err(_) => self
-                    .unreadable_scripts
-                    .push(std::mem::take(&mut self.current_script)),
-            }
-            if !self.start_next_session() {
-                return Ok(true);
-            }
+    async fn continue_in_background(mut self) {
+        for opened in &self.pending {
+            links::fetch_assets_for_recording(&self.host, script_of(&opened.contents)).await;
         }
-        Ok(false)
+        loop {
+            browser::sleep_ms(0).await;
+            let is_restoring =
+                matches!(self.host.restore_status(), RestoreStatus::Restoring { .. });
+            if !is_restoring || self.attempt != ATTEMPT.get() {
+                // The user has canceled the restore, or chosen another session.
+                return;
+            }
+            let slice_ms = match self.host.input_count() {
+                0 => links::REPLAY_SLICE_MS,
+                _ => FRAME_BUDGET_MS,
+            };
+            if self.replay_for(slice_ms) {
+                return self.finish(false);
+            }
+            self.report_progress();
+        }
     }
 
-    /// Adds the session whose replay just finished to the results.
-    fn collect_finished_session(&mut self) {
-        let (slot, drafts) = decode_ui_state(&self.current_playback.script().selection);
-        if self.replayed.is_empty() {
-            self.outcome = ReplayOutcome::from_playback(&self.current_playback);
-        }
-        let session = self.current_playback.current_session().clone();
-        self.replayed.push((slot, session, drafts));
+    fn report_progress(&self) {
+        let percent = self.playback.as_ref().map_or(0, links::replay_percent);
+        self.host
+            .set_restore_status(RestoreStatus::Restoring { percent });
     }
 
-    /// Starts replaying the next script, and returns `false` if none is left. Scripts that can't be
-    /// parsed are set aside, so that they don't block the others.
-    fn start_next_session(&mut self) -> bool {
-        while let Some(text) = self.pending_scripts.pop() {
-            match self.mode.create_playback(&self.host, &text) {
-                Ok(next) => {
-                    (self.current_playback, self.current_script) = (next, text);
-                    return true;
+    /// Returns whether all sessions are finished.
+    fn replay_for(&mut self, budget_ms: f64) -> bool {
+        let deadline = browser::wall_ms() + budget_ms;
+        while !self.pending.is_empty() && browser::wall_ms() < deadline {
+            match self.replay_next_events() {
+                Ok(None) => {}
+                Ok(Some(playback)) => self.collect(Ok(playback)),
+                Err(error) => self.collect(Err(error)),
+            }
+        }
+        self.pending.is_empty()
+    }
+
+    /// Returns the next session's playback once it is complete.
+    fn replay_next_events(&mut self) -> Result<Option<Playback>, ScriptError> {
+        let mut playback = match self.playback.take() {
+            Some(playback) => playback,
+            None => {
+                let script = self
+                    .pending
+                    .last()
+                    .map_or("", |next| script_of(&next.contents));
+                let mut playback = match self.mode {
+                    RestoreMode::RequestedUpToError => {
+                        Playback::new_stopping_at_first_error(script)
+                    }
+                    RestoreMode::Startup { .. } | RestoreMode::Requested => Playback::new(script)?,
+                };
+                self.host.supply_cached_files(&mut playback);
+                playback
+            }
+        };
+        if playback.play_next_events(EVENTS_PER_CLOCK_CHECK)? {
+            return Ok(Some(playback));
+        }
+        self.playback = Some(playback);
+        Ok(None)
+    }
+
+    /// Records how the next session's replay has ended. One that fails stays in the store unchanged.
+    fn collect(&mut self, result: Result<Playback, ScriptError>) {
+        let Some(mut opened) = self.pending.pop() else {
+            return;
+        };
+        if result
+            .as_ref()
+            .map_or(true, |playback| playback.error().is_some())
+        {
+            sessions::release(&opened.summary.id);
+            opened.is_owned = false;
+        }
+        match (self.first_id.take(), result) {
+            (Some(_), Ok(playback)) => {
+                let outcome = ReplayOutcome::from_playback(&playback);
+                self.first = Some(Ok((to_restored(playback.into_session(), opened), outcome)));
+            }
+            (Some(_), Err(error)) => self.first = Some(Err(self.failure_status(&opened, &error))),
+            (None, Ok(playback)) => self
+                .others
+                .push(to_restored(playback.into_session(), opened)),
+            (None, Err(_)) => {}
+        }
+    }
+
+    fn failure_status(&self, opened: &Opened, error: &ScriptError) -> RestoreStatus {
+        if let Some(file) = missing_file(error) {
+            self.host.set_file_needed_to_open_session(file);
+            return RestoreStatus::NeedsFile;
+        }
+        let valid_prefix = Playback::new_stopping_at_first_error(script_of(&opened.contents));
+        let has_inputs = valid_prefix.script().inputs().next().is_some();
+        RestoreStatus::Damaged {
+            line: has_inputs.then_some(error.line),
+        }
+    }
+
+    fn finish(mut self, before_first_render: bool) {
+        let host = &self.host;
+        let (is_requested, is_wanted, others) = match self.mode {
+            RestoreMode::Startup {
+                shows_first,
+                others,
+            } => (false, shows_first, others),
+            RestoreMode::Requested | RestoreMode::RequestedUpToError => (true, true, 0),
+        };
+        let (mut shown, mut status) = (None, self.earlier_status);
+        match self.first {
+            Some(Ok(first)) if is_requested || (is_wanted && host.input_count() == 0) => {
+                shown = Some(first);
+            }
+            Some(Ok((first, _))) => {
+                // The user has started something else in the meantime.
+                if is_wanted && !host.is_foreign_session() {
+                    OFFERED.set(first.document.id.clone());
+                    status = RestoreStatus::Available { crashed: false };
                 }
-                Err(_) => self.unreadable_scripts.push(text),
+                self.others.insert(0, first);
+            }
+            Some(Err(failure)) if is_wanted => status = failure,
+            Some(Err(_)) | None => {}
+        }
+        host.add_restored_sessions(self.others);
+        if let Some((first, outcome)) = shown {
+            host.show_restored_session(first, before_first_render);
+            if status == RestoreStatus::Idle || outcome != ReplayOutcome::Identical {
+                status = RestoreStatus::Restored {
+                    session_id: host.session_id(),
+                    inputs: host.input_count(),
+                    outcome,
+                    others,
+                };
+            }
+            if is_requested {
+                screens::show_active_session(host);
             }
         }
-        false
-    }
-
-    /// Returns the restore status with the progress of the session that is being replayed.
-    fn progress_status(&self) -> RestoreStatus {
-        RestoreStatus::Restoring {
-            percent: links::replay_percent(&self.current_playback),
-            requested: self.mode != RestoreMode::Automatic,
+        host.set_restore_status(status);
+        // The router would do this only after the session that was saved last has been shown.
+        if !before_first_render
+            && host.is_screen_request_waiting()
+            && let Some(entry) = history::current_entry()
+        {
+            host.resume_session(&entry.session_key);
         }
     }
 }

@@ -43,6 +43,18 @@ pub(super) fn text_drop_handler(host: &Host) -> Callback<DragEvent> {
     })
 }
 
+/// Returns the `change` handler that opens the file chosen with a file input.
+pub(super) fn chosen_file_handler(host: &Host) -> Callback<Event> {
+    let host = host.clone();
+    Callback::from(move |event: Event| {
+        let input: web_sys::HtmlInputElement = event.target_unchecked_into();
+        if let Some(file) = file_upload::first_file(&input) {
+            open_file(&host, file);
+        }
+        input.set_value("");
+    })
+}
+
 /// Opens files that are dropped anywhere on the page.
 #[hook]
 pub(super) fn use_dropped_files(host: &Host) {
@@ -68,6 +80,8 @@ pub fn open_file(host: &Host, file: JsValue) {
         let is_script = is_session_script(&start);
         let limit = if is_script {
             session::script::MAX_FILE_BYTES
+        } else if archive::is_export(&start) {
+            archive::MAX_FILE_BYTES
         } else {
             MAX_TEXT_FILE_BYTES
         };
@@ -116,7 +130,7 @@ pub(super) fn open_text(host: &Host, name: &str, text: &str) {
             }
         });
     } else if archive::is_export(text) {
-        my_work::import(host, text);
+        spawn_local(my_work::import(host.clone(), text.to_owned()));
     } else if let Some(source) = paste::extract_go_program(text) {
         open_go_program(
             host,

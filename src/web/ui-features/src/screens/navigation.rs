@@ -6,14 +6,15 @@ use std::{cell::Cell, future::poll_fn, pin::Pin, task::Poll};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{challenge, current::activity_screen, editor, error, figure_index, lecture, player};
+use super::{
+    challenge, current::activity_screen, editor, error, figure_index, lecture, player, sheet_page,
+};
 use crate::{
     i18n::FeatureStrings as _,
     presentation,
     tab::{self, Tab},
 };
 use playground_logic::scene::PlaygroundScene;
-use session::sheet::Sheet;
 use ui_base::{
     command::LayoutCommand,
     components::Target,
@@ -68,7 +69,7 @@ async fn prepare(host: Host, screen: Screen, origin: Origin) -> Prepared {
         Screen::Slide => Ok(lecture::prepare_slide(&host)),
         Screen::Error(name) => error::prepare(name).await,
         Screen::Figures => figure_index::prepare().await,
-        Screen::Sheet(ref name) => Ok(Sheet::from_name(name).and(Some(screen))),
+        Screen::Sheet(name) => sheet_page::prepare(&host, name).await,
         Screen::Lesson { .. } | Screen::Homework(_) | Screen::Custom
             if origin == Origin::History =>
         {

@@ -84,6 +84,12 @@ impl SavedProgress {
         self.1.as_ref()
     }
 
+    /// Whether a lesson has completed steps, or was opened last.
+    pub(super) fn has_opened(&self, name: &str) -> bool {
+        let is_begun = |summary| self.completed_steps(&summary) > 0;
+        self.1.as_deref() == Some(name) || super::library::summary(name).is_some_and(is_begun)
+    }
+
     /// Whether [`Self::record_lesson`] would change nothing.
     pub(super) fn is_recorded(&self, summary: &LessonSummary, steps: usize) -> bool {
         self.last_opened() == Some(&summary.name) && steps <= self.completed_steps(summary)

@@ -12,7 +12,7 @@ use super::{
     sheet_title,
     worksheet::{FORM_ID, SheetView, render_submit_foot},
 };
-use crate::i18n::FeatureStrings as _;
+use crate::{i18n::FeatureStrings as _, screens::NextStudent};
 use session::{
     sheet::{Attempt, Experiment, Outcome, Sheet},
     task::{Task, TaskResult},
@@ -155,6 +155,7 @@ pub(crate) fn Exercise(props: &Props) -> Html {
                     <p class="measured">{ summarize_outcome(strings, sheet, outcome) }</p>
                     { view.render_explanation() }
                 }
+                <NextStudent host={props.host.clone()} words={strings} name={form.name.trim().to_owned()} />
             </div>
             if has_started {
                 { props.foot.clone() }

@@ -11,6 +11,7 @@ use crate::{
     discard_button::DiscardButton,
     guide::Foot,
     i18n::FeatureStrings as _,
+    screens::NextStudent,
     send_buttons::{SendButtons, file_name_for},
 };
 use session::sheet::{Attempt, Measure, Outcome, RUNS_PER_EXPERIMENT, Sheet, Submission};
@@ -24,6 +25,7 @@ use ui_base::{
         work::{Worker, WorkerMessage, WorkerRequest},
     },
 };
+use ui_host::host::StableHost;
 
 pub(super) const FORM_ID: &str = "sheet-form";
 
@@ -31,6 +33,7 @@ pub(super) const FORM_ID: &str = "sheet-form";
 pub(crate) struct Props {
     pub sheet: Sheet,
     pub words: &'static Strings,
+    pub host: StableHost,
 }
 
 /// The form state and UI strings from which the sections of a lab sheet are rendered.
@@ -85,6 +88,7 @@ pub(crate) fn Worksheet(props: &Props) -> Html {
                     { view.render_measurements(outcome) }
                     { view.render_explanation() }
                 }
+                <NextStudent host={props.host.clone()} words={strings} name={form.name.trim().to_owned()} />
             </div>
             if form.outcome.is_none() { { view.render_run_foot() } }
         </>

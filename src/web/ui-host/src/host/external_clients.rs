@@ -106,12 +106,10 @@ impl Host {
         self.inner.external_clients.server_status.get()
     }
 
-    /// Returns whether the app may need to show a notice about `etcdscope-serve` and its clients,
-    /// or about full browser storage. In most deployments this is always `false`.
+    /// Returns whether the app may need to show a notice about `etcdscope-serve` and its clients.
+    /// In most deployments this is always `false`.
     pub fn may_have_external_client_notice(&self) -> bool {
-        let state = &self.inner.external_clients;
-        state.server_status.get() != ServerStatus::None
-            || state.size_warning.get().1 == SizeWarning::BrowserStorage
+        self.server_status() != ServerStatus::None
     }
 
     /// Returns the information for the notices about real programs connected through

@@ -36,7 +36,7 @@ const FAST_FORWARD_QUEUE_LEN: usize = 2;
 const FAST_FORWARD_TIMEOUT: Micros = Micros::from_secs(60);
 
 /// The key prefix under which a shell's unstarted commands are saved with its draft.
-const INTERRUPTED_INPUT_PREFIX: &str = "queued/";
+pub(super) const INTERRUPTED_INPUT_PREFIX: &str = "queued/";
 
 /// An item in the app's input queue for a shell.
 #[derive(Clone, Debug)]

@@ -11,7 +11,7 @@ mod breakpoints;
 mod clock;
 mod dispatch;
 mod display;
-mod earlier_clusters;
+mod document;
 mod editing;
 mod effect_owners;
 mod explanations;
@@ -59,7 +59,7 @@ pub use back_pressure::EffectProbe;
 pub use bench::run_benchmark;
 pub use clock::{Goal, GoalRun, LessonRun, PlaybackClock, Speed};
 pub use dispatch::Outcome;
-pub use earlier_clusters::list_cluster;
+pub use document::{Document, RestoredSession, UnsavedSession};
 pub use editing::EditedFile;
 pub use effect_owners::{GuideControls, Ownership, use_effect_owner};
 pub use external_clients::{ExternalClientStatus, PauseImpact, ServerStatus};
@@ -67,12 +67,12 @@ pub use external_files::missing_file;
 pub use frame_loop::FRAME_BUDGET_MS;
 pub use input_queue::{Drafts, navigation_action};
 pub use local_output::LocalLine;
-pub use programs::{ARGUMENTS_DRAFT_PREFIX, PROGRAM_DRAFT_PREFIX};
-pub use saved::{ReplayOutcome, RestoreStatus};
-pub use saved::{ReplayedSession, SessionSlot};
+pub use player::STAGE_KEY;
+pub use programs::{ARGUMENTS_DRAFT_PREFIX, PROGRAM_DRAFT_PREFIX, list_unlisted_programs};
+pub use saved::{ReplayOutcome, RestoreStatus, has_unsent_commands, read_state};
 pub use session::{Input, Navigation, Seek, Session};
 pub use session_origin::SessionOrigin;
-pub use sessions::OpenStatus;
+pub use sessions::{OpenStatus, link_id};
 pub use subscriptions::{use_host_updates, use_host_value};
 pub use time_state::TimeState;
 pub use time_travel::DeferredAction;
@@ -158,12 +158,12 @@ impl Host {
 
     fn with_owners(session: Session, owners: Rc<effect_owners::Owners>) -> Self {
         let inner = HostState {
+            sessions: sessions::Sessions::new(&session),
             session: RefCell::new(session),
             clock: RefCell::default(),
             typed: RefCell::default(),
             attention: time_state::Attention::default(),
             fork_offer: RefCell::default(),
-            sessions: sessions::Sessions::default(),
             navigation: navigation::Navigation::default(),
             ui: ui::Ui::default(),
             owners,

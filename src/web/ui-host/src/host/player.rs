@@ -14,7 +14,7 @@ use session::{
 use units::Micros;
 
 /// The keys under which the player's place is saved with the session, with and without stages.
-const STAGE_KEY: &str = "guide";
+pub const STAGE_KEY: &str = "guide";
 const STEP_KEY: &str = "presented-step";
 
 fn place_key(lesson: &Lesson) -> &'static str {

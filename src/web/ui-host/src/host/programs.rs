@@ -25,15 +25,17 @@ fn edited_programs(drafts: &Drafts) -> Vec<(String, String)> {
     edited.collect()
 }
 
-pub(super) fn list_unlisted_programs(drafts: &Drafts) {
+/// Adds the edited programs to *My work* that releases up to `206b9e22` stored only with a session.
+pub fn list_unlisted_programs(drafts: &Drafts) {
     if saved::read_state(drafts, LISTED_KEY).is_empty() && !browser::is_in_iframe() {
         for (name, text) in edited_programs(drafts) {
             WorkKind::Program.add(&name, &text);
         }
     }
+    mark_programs_as_listed(drafts);
 }
 
-pub(super) fn mark_programs_as_listed(drafts: &Drafts) {
+fn mark_programs_as_listed(drafts: &Drafts) {
     saved::write_state(drafts, LISTED_KEY, "1".to_owned());
 }
 

@@ -1,13 +1,9 @@
 //! Starts the playground over, on an empty cluster or a scene. The cluster that is left stays open,
-//! so that Undo can return to it, and is saved in *My work*. The user's Go programs come along.
+//! so that Undo can return to it. The user's Go programs come along.
 
-use super::{
-    Host, Input, PlaybackClock, Session, saved::read_state, session_switch::InactiveSession,
-};
+use super::{Host, Input, PlaybackClock, Session};
 use playground_logic::scene::PlaygroundScene;
 
-/// The panel state that marks a cluster that was left here. Its value is the session's key.
-pub(super) const LEFT_KEY: &str = "reset";
 /// The panel state with the key of the session that Undo returns to.
 const PREVIOUS_KEY: &str = "previous";
 /// The panel state with the key of the session that an undo has left, and this one's number of inputs then.
@@ -17,10 +13,6 @@ const UNDONE_KEY: &str = "undone";
 pub(super) const SCENE_KEY: &str = "scene";
 /// The panel state with the name of the untouched scene that this session replaced. Undo builds it again.
 const REPLACED_KEY: &str = "replaced";
-
-fn key_if_left(parked: &InactiveSession) -> Option<String> {
-    Some(read_state(&parked.terminal.drafts, LEFT_KEY)).filter(|key| !key.is_empty())
-}
 
 impl Host {
     /// Switches to a new, empty cluster.
@@ -96,7 +88,7 @@ impl Host {
             self.set_panel_state(PREVIOUS_KEY, previous);
             self.set_panel_state(REPLACED_KEY, replaced.to_owned());
         } else {
-            let key = self.mark_as_left();
+            let key = self.session_key();
             self.switch_session(|_| false, || Some(session));
             self.set_panel_state(PREVIOUS_KEY, key);
         }
@@ -107,7 +99,7 @@ impl Host {
     pub fn has_just_started_over(&self) -> bool {
         let had_start = self.scene().is_some()
             || !self.panel_state(REPLACED_KEY).is_empty()
-            || self.is_parked(&self.panel_state(PREVIOUS_KEY));
+            || self.is_inactive(&self.panel_state(PREVIOUS_KEY));
         had_start && self.is_untouched() && !self.read(Session::is_in_past)
     }
 
@@ -125,7 +117,7 @@ impl Host {
     /// Returns to the cluster before this one, or to an empty one.
     pub(super) fn undo_start(&self) {
         let (key, programs, previous) = (
-            self.mark_as_left(),
+            self.session_key(),
             self.program_drafts(),
             self.panel_state(PREVIOUS_KEY),
         );
@@ -143,7 +135,7 @@ impl Host {
             );
             self.set_panel_state(PREVIOUS_KEY, previous);
             self.mark_as_scene(scene.name());
-        } else if !(self.is_parked(&previous) && self.resume_session(&previous)) {
+        } else if !(self.is_inactive(&previous) && self.resume_session(&previous)) {
             self.switch_session(|_| false, || Some(Session::ready_with_settings(config)));
         }
         self.add_drafts(programs);
@@ -159,38 +151,21 @@ impl Host {
     pub fn undone_start(&self) -> Option<String> {
         let state = self.panel_state(UNDONE_KEY);
         let (key, inputs) = state.split_once(' ')?;
-        (inputs.parse() == Ok(self.input_count()) && self.is_parked(key)).then(|| key.to_owned())
+        (inputs.parse() == Ok(self.input_count()) && self.is_inactive(key)).then(|| key.to_owned())
     }
 
     /// Reverses [`Self::undo_start`].
     pub(super) fn redo_start(&self, key: &str) {
-        let (previous, programs) = (self.mark_as_left(), self.program_drafts());
-        self.return_to_cluster(key);
+        let (previous, programs) = (self.session_key(), self.program_drafts());
+        self.forget_undone_start();
+        self.resume_session(key);
         self.set_panel_state(PREVIOUS_KEY, previous);
         self.set_panel_state(REPLACED_KEY, String::new());
         self.add_drafts(programs);
     }
 
-    fn is_parked(&self, key: &str) -> bool {
-        let parked = self.inner.sessions.parked.borrow();
-        !key.is_empty()
-            && parked
-                .iter()
-                .any(|parked| key_if_left(parked).is_some_and(|left| left == key))
-    }
-
-    fn return_to_cluster(&self, key: &str) {
-        self.forget_undone_start();
-        if !self.is_untouched() || self.is_foreign_session() || !self.edited_programs().is_empty() {
-            self.mark_as_left();
-        }
-        self.resume_session(key);
-    }
-
-    /// Saves the active session as an earlier cluster, and returns its key.
-    fn mark_as_left(&self) -> String {
-        self.list_as_earlier_cluster();
-        self.set_panel_state(LEFT_KEY, self.session_key());
-        self.session_key()
+    fn is_inactive(&self, key: &str) -> bool {
+        let inactive = self.inner.sessions.inactive.borrow();
+        !key.is_empty() && inactive.iter().any(|other| other.key() == key)
     }
 }

@@ -21,8 +21,8 @@ pub enum SessionOrigin {
     Counterexample,
     /// A copy of a real etcd database.
     DatabaseCopy,
-    /// The user's previous session, which was restored after they had started a new one.
-    Earlier,
+    /// The cluster beside a lab sheet.
+    Sheet,
 }
 
 /// The names under which the origins are stored.
@@ -33,22 +33,22 @@ const NAMES: [(SessionOrigin, &str); 7] = [
     (SessionOrigin::CustomSettings, "settings"),
     (SessionOrigin::Counterexample, "counterexample"),
     (SessionOrigin::DatabaseCopy, "database"),
-    (SessionOrigin::Earlier, "earlier"),
+    (SessionOrigin::Sheet, "sheet"),
 ];
 
 impl SessionOrigin {
     /// Whether no tab leads to the session, so that a notice has to name it and offer the way back.
     pub const fn is_foreign(self) -> bool {
-        !matches!(self, Self::Own | Self::Tour | Self::Homework)
+        !matches!(self, Self::Own | Self::Tour | Self::Homework | Self::Sheet)
     }
 
-    pub(super) fn load(drafts: &Drafts) -> Self {
+    pub fn load(drafts: &Drafts) -> Self {
         let stored = saved::read_state(drafts, STATE_KEY);
         let found = NAMES.iter().find(|(_, name)| *name == stored);
         found.map_or(Self::Own, |(origin, _)| *origin)
     }
 
-    pub(super) fn store(self, drafts: &Drafts) {
+    pub fn store(self, drafts: &Drafts) {
         let name = NAMES.iter().find(|(origin, _)| *origin == self);
         saved::write_state(
             drafts,

@@ -8,8 +8,8 @@ use std::{
 use ui_base::command::UiCommand;
 
 use super::{
-    Host, ReplayOutcome, RestoreStatus, Session, SessionOrigin, external_files::ExternalFiles,
-    input_queue::TerminalState, session_switch::InactiveSession,
+    Document, Host, ReplayOutcome, RestoreStatus, Session, SessionOrigin,
+    external_files::ExternalFiles, input_queue::TerminalState, session_switch::InactiveSession,
 };
 use session::link::LinkError;
 use ui_base::platform::{route::Route, storage::Key};
@@ -50,25 +50,34 @@ pub(super) struct Sessions {
     /// Counts attempts to open a link, so that only the latest attempt takes effect.
     open_attempt: Cell<u64>,
     /// All sessions except the active one, in the order in which they were left.
-    pub(super) parked: RefCell<Vec<InactiveSession>>,
+    pub(super) inactive: RefCell<Vec<InactiveSession>>,
+    /// The sessions that have been closed since the last save.
+    pub(super) closed: RefCell<Vec<InactiveSession>>,
+    /// The active session's document.
+    pub(super) document: RefCell<Document>,
     /// The ID of the session that was most recently opened from a link or another foreign source.
     last_opened_id: Cell<Option<u32>>,
     /// The ID of the last session that was opened from a file.
     last_dropped_id: Cell<Option<u32>>,
     /// The value of [`Host::page_id`] when that session was opened.
     last_opened_page_id: Cell<Option<u32>>,
-    /// The number of inputs that the session already had when it was opened from a link.
-    pub(super) initial_input_count: Cell<usize>,
-    /// Whether the user has undone a command, which an earlier save may contain.
-    pub(super) has_undone: Cell<bool>,
     pub(super) restore_status: Cell<RestoreStatus>,
     pub(super) external_files: ExternalFiles,
     /// Whether the user dismissed the notice about the open session. `None` until it is read from storage.
     notice_dismissed: Cell<Option<bool>>,
 }
 
+impl Sessions {
+    pub(super) fn new(first: &Session) -> Self {
+        Self {
+            document: Document::placeholder(first).into(),
+            ..Self::default()
+        }
+    }
+}
+
 /// Returns a short text that identifies a link by its URL fragment.
-fn link_id(fragment: &str) -> String {
+pub fn link_id(fragment: &str) -> String {
     let mut hash = StateHash::new();
     hash.bytes(fragment.as_bytes());
     hash.finish().to_string()
@@ -187,14 +196,14 @@ impl Host {
 
     /// Returns the origin of the session that [`Self::swap_with_set_aside_session`] would activate.
     pub fn set_aside_origin(&self) -> Option<SessionOrigin> {
-        let parked = self.inner.sessions.parked.borrow();
-        let mut origins = parked.iter().map(InactiveSession::origin);
+        let inactive = self.inner.sessions.inactive.borrow();
+        let mut origins = inactive.iter().map(InactiveSession::origin);
         origins.rfind(|origin| origin.is_foreign() != self.is_foreign_session())
     }
 
     /// Switches to a session that is not the user's own, such as one from a shared link. That
-    /// session starts paused. The user's own session is kept in the background, and any previously
-    /// opened session of this kind is dropped.
+    /// session starts paused. The user's own session stays open, and so does an earlier one of this kind
+    /// that they have added to.
     pub fn open_foreign_session(&self, session: Session) {
         let previous = self.replace_active_session(InactiveSession::new(
             session,
@@ -209,15 +218,18 @@ impl Host {
             .sessions
             .last_opened_page_id
             .set(Some(self.page_id()));
-        self.inner
-            .sessions
-            .initial_input_count
-            .set(self.input_count());
         self.set_origin(SessionOrigin::Link);
-        let mut parked = self.inner.sessions.parked.borrow_mut();
-        parked.push(previous);
-        parked.retain(|session| !session.origin().is_foreign());
-        drop(parked);
+        // The way back leads to a restored playground rather than to the empty one that the page began with.
+        let mut inactive = self.inner.sessions.inactive.borrow_mut();
+        let index = match previous.is_unused_placeholder() {
+            true => 0,
+            false => inactive.len(),
+        };
+        inactive.insert(index, previous);
+        drop(inactive);
+        self.close_inactive_sessions(&|other| {
+            other.origin().is_foreign() && !other.document.has_own_inputs
+        });
         self.notify_changed();
     }
 
@@ -226,7 +238,7 @@ impl Host {
     /// worth saving.
     pub fn open_user_created_session(&self, session: Session) {
         self.open_foreign_session(session);
-        self.inner.sessions.initial_input_count.set(0);
+        self.mark_as_work();
     }
 
     /// Switches between the foreign session and the one of their own that the user left last.
@@ -238,6 +250,7 @@ impl Host {
     /// Activates `next` and returns the previously active session. Each session keeps its own
     /// clock, except for the speed settings.
     pub(super) fn replace_active_session(&self, next: InactiveSession) -> InactiveSession {
+        self.update_document();
         self.inner.fork_offer.take();
         if !matches!(
             self.open_status(),
@@ -253,6 +266,7 @@ impl Host {
             session: self.inner.session.replace(next.session),
             terminal: self.inner.typed.replace(next.terminal),
             clock: self.inner.clock.replace(clock),
+            document: self.inner.sessions.document.replace(next.document),
         };
         self.dispatch(UiCommand::SwitchSession);
         previous

@@ -70,7 +70,7 @@ impl Host {
         self.discard_queued_commands();
         self.forget_undone_start();
         self.begin_navigation();
-        self.inner.sessions.has_undone.set(true);
+        self.update_document();
         let has_changed = change(&mut self.inner.session.borrow_mut());
         // A jump's goal and deadline belong to the history that was just replaced.
         self.set_clock(|clock| (clock.goal_run, clock.slowed_for) = (None, None));

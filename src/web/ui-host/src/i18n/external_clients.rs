@@ -21,25 +21,10 @@ ui_base::texts! {
         "回退已断开外部客户端的连接。它们可能仍持有回退前读到的数据，如果从这里继续，\
          请重启这些客户端。";
 
-    /// Warns that the session is close to the size limit of a link or of browser storage.
-    size_warning: fn(SizeWarning) -> String =
-        |out_of| {
-            let place = match out_of {
-                SizeWarning::Link => "to share as a link",
-                _ => "to store in this browser",
-            };
-            format!(
-                "This session will soon be too long {place}. Save it as a file. To reopen it \
-                 later, drag the file into etcdscope."
-            )
-        },
-        |out_of| {
-            let place = match out_of {
-                SizeWarning::Link => "超出链接的长度上限",
-                _ => "超出浏览器的存储上限",
-            };
-            format!("此会话即将{place}。请保存为文件，拖到任意 etcdscope 页面即可打开。")
-        };
+    link_nearly_full: &'static str =
+        "This session will soon be too long to share as a link. Save it as a file. To reopen it \
+         later, drag the file into etcdscope.",
+        "此会话即将超出链接的长度上限。请保存为文件，拖到任意 etcdscope 页面即可打开。";
 
     recording_full: &'static str =
         "The recording is full. The cluster keeps running, but only the session up to here is \
@@ -88,8 +73,6 @@ pub enum SizeWarning {
     #[default]
     Nothing,
     Link,
-    /// The session will soon be too large for browser storage.
-    BrowserStorage,
     /// The recording has ended, so only the session's beginning is saved.
     RecordingFull,
 }

@@ -466,6 +466,9 @@ impl PromptEvents {
         memory.set_draft(&self.props.shell, String::new());
         memory.record_submission(&shell, &lines);
         drop(memory);
+        if !lines.is_empty() {
+            host.mark_as_work();
+        }
         self.props.on_enter.emit(());
         match self.localized_help(&shell, &lines) {
             _ if lines.is_empty() => {}

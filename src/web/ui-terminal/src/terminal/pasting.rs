@@ -220,6 +220,7 @@ impl PromptEvents {
             .memory
             .borrow_mut()
             .record_submission(shell, &pasted.whole_commands());
+        host.mark_as_work();
         self.props.on_enter.emit(());
         pasted.run(host, shell);
         self.set_text("", "");

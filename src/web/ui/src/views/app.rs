@@ -12,7 +12,6 @@ use crate::views::{
     shortcuts::use_shortcuts,
 };
 use ui_base::{
-    components::{Size, Variant},
     platform::{announce, browser, route::Mode},
     prefs::Prefs,
 };
@@ -84,7 +83,7 @@ fn render_notices(host: &Host, stable_pane: &PanelProps) -> Html {
             { announce::render_aria_live_regions() }
             { render_link_notice(host, strings) }
             <screens::Openers host={ui_host::host::StableHost(stable_host.clone())} words={strings} is_startup_complete={host.is_startup_complete()} />
-            { persistence::render_restore_notice(host, &screens::current(host), strings, || screens::render_export_button(host, strings, Variant::Normal, Size::Medium)) }
+            { persistence::render_restore_notice(host, strings) }
             if host.may_have_external_client_notice() {
                 { render_live(stable_pane, |pane| outside::render_external_clients_notice(&pane.host, pane.words)) }
             }

@@ -110,9 +110,14 @@ pub fn reload_with_new_session(members: Option<usize>) {
             .with(Param::Members, &count.to_string())
             .without(Param::World);
     }
-    write(&route, None, false);
+    reload_at(&route);
+}
+
+/// Loads the app again at this URL, as if that were newly opened.
+pub fn reload_at(route: &Route) {
+    write(route, None, false);
     if let Some(location) = window().map(|window| window.location()) {
-        drop(if Route::current() == route {
+        drop(if Route::current() == *route {
             location.reload()
         } else {
             location.set_href(&route.url())

@@ -28,7 +28,7 @@ pub enum Screen {
     /// The page on which a teacher edits and prints this lecture.
     Plan(String),
     GradeBook,
-    /// The list of the user's exercises, lectures, Go programs and earlier clusters.
+    /// The list of the user's sessions, exercises, lectures and Go programs.
     MyWork,
     Challenge(String),
     Sheet(String),

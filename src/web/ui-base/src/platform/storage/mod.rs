@@ -1,9 +1,10 @@
-//! The registry of everything that the app keeps in browser storage. No other Rust code touches
-//! `localStorage` or `sessionStorage`.
+//! The registry of what the app keeps in `localStorage` and `sessionStorage`, which no other Rust code
+//! touches. Sessions are in IndexedDB: see [`sessions`].
 //!
 //! The names are released, and some are also read by `choice.js`, `first.js`, `boot.js` and `site.js`.
 
 pub mod saved_work;
+pub mod sessions;
 
 use std::cell::{Cell, RefCell};
 
@@ -65,20 +66,13 @@ pub enum Key<'a> {
     PuzzleScreen,
     /// Present if the user hid the notice about an opened session. Identifies the link in the URL.
     HiddenNotice,
-    /// This tab's current session.
-    Session,
-    /// The sessions that this tab showed earlier and can restore, newest first.
-    EarlierSessions,
     /// Present while a session is being replayed, and after a crash. Such a session is not restored
     /// automatically.
     CrashFlag,
-    /// The closed tab that this tab pushed out of the list on unload. It is put back if this tab was only
-    /// reloaded.
-    DisplacedTab,
-    /// The sessions of a closed tab. The newest has the index 0.
-    ClosedTab(usize),
-    /// The most recently saved session of any open tab, prefixed with the name of that tab's lock.
-    OpenTab,
+    /// Sessions that releases up to `f0e717eb` kept for this tab under this name.
+    OldTabSessions(&'a str),
+    /// Sessions that those releases left for other tabs under this name.
+    OldSharedSessions(&'a str),
 }
 
 /// Where an item is kept, and what a failed write means.
@@ -90,8 +84,6 @@ enum Kind {
     Work,
     /// Kept in `sessionStorage`. A failed write leaves the old value.
     Tab,
-    /// Left in `localStorage` for other tabs. A failed write leaves the old value.
-    OtherTabs,
 }
 
 thread_local! {
@@ -131,17 +123,13 @@ impl Key<'_> {
             Self::EditorText => ("editor-text", "", Kind::Tab),
             Self::PuzzleScreen => ("puzzle-screen", "", Kind::Tab),
             Self::HiddenNotice => ("hidden-notice", "", Kind::Tab),
-            Self::Session => ("visit", "", Kind::Tab),
-            Self::EarlierSessions => ("earlier", "", Kind::Tab),
             Self::CrashFlag => ("trouble", "", Kind::Tab),
-            Self::DisplacedTab => ("before", "", Kind::Tab),
-            Self::ClosedTab(0) => ("closed", "", Kind::OtherTabs),
-            Self::ClosedTab(index) => ("closed-", &*(index + 1).to_string(), Kind::OtherTabs),
-            Self::OpenTab => ("open", "", Kind::OtherTabs),
+            Self::OldTabSessions(name) => (name, "", Kind::Tab),
+            Self::OldSharedSessions(name) => (name, "", Kind::Setting),
         };
         let name = format!("etcdscope.{stem}{suffix}");
-        // All iframes of a tab share its storage, but each has its own sessions.
-        match kind.holds_sessions().then(frame_index).flatten() {
+        // All iframes of a tab share its storage, but each has its own items.
+        match (kind == Kind::Tab).then(frame_index).flatten() {
             Some(index) => (format!("{name}.{index}"), kind),
             None => (name, kind),
         }
@@ -171,29 +159,28 @@ impl Key<'_> {
 
     /// Stores a text. Returns `false` if it will be lost at the next reload.
     pub fn set(self, text: &str) -> bool {
+        // Until it has reloaded, the page still runs the previous student's lesson.
+        if sessions::has_turn_ended() {
+            return false;
+        }
         let (name, kind) = self.name_and_kind();
         let storage = kind.storage();
         let is_saved = storage
             .as_ref()
             .is_some_and(|storage| storage.set_item(&name, text).is_ok());
-        if !kind.holds_sessions() {
+        if kind != Kind::Tab {
             UNSAVED.with_borrow_mut(|unsaved| match is_saved {
                 true => unsaved.remove(&name),
                 false => text.clone_into(unsaved.entry(&name)),
             });
         }
-        // A user who has blocked storage does not expect a session to be kept.
-        let is_work = kind == Kind::Work || (self == Self::OpenTab && storage.is_some());
-        HAS_LOST_WORK.set(HAS_LOST_WORK.get() || (is_work && !is_saved));
+        HAS_LOST_WORK.set(HAS_LOST_WORK.get() || (kind == Kind::Work && !is_saved));
         is_saved
     }
 
-    /// Like [`Self::set`], but also asks the browser not to evict the site's storage, as Safari does after
-    /// seven days without a visit. Firefox asks the user, so this is only for work that is hard to redo.
+    /// Like [`Self::set`], for work that is hard to redo: also asks the browser not to evict it.
     pub fn set_persistently(self, text: &str) -> bool {
-        if !HAS_REQUESTED_PERSISTENCE.replace(true) {
-            request_persistence();
-        }
+        request_persistence();
         self.set(text)
     }
 
@@ -207,22 +194,18 @@ impl Key<'_> {
 }
 
 impl Kind {
-    const fn holds_sessions(self) -> bool {
-        matches!(self, Self::Tab | Self::OtherTabs)
-    }
-
     fn storage(self) -> Option<Storage> {
         let window = browser::window()?;
         match self {
             Self::Tab => window.session_storage().ok()?,
-            Self::Setting | Self::Work | Self::OtherTabs => window.local_storage().ok()?,
+            Self::Setting | Self::Work => window.local_storage().ok()?,
         }
     }
 }
 
 /// Whether any of the user's work could not be stored. The autosave loop shows a notice about that.
 pub fn has_lost_work() -> bool {
-    HAS_LOST_WORK.get()
+    HAS_LOST_WORK.get() || sessions::has_failed()
 }
 
 /// Returns this iframe's index in its parent, or `None` outside an iframe.
@@ -235,7 +218,12 @@ fn frame_index() -> Option<u32> {
     (parent != window).then(|| (0..parent.length()).find(is_this_frame))?
 }
 
+/// Asks the browser, once, not to evict the site's storage, as Safari does after seven days without a visit.
+/// Firefox asks the user, so an embed does not.
 fn request_persistence() -> Option<()> {
+    if HAS_REQUESTED_PERSISTENCE.replace(true) || browser::is_in_iframe() {
+        return None;
+    }
     let manager = Reflect::get(&browser::window()?.navigator(), &"storage".into()).ok()?;
     let request = browser::call_method(&manager, "persist", &JsValue::UNDEFINED)?;
     spawn_local(async { drop(browser::await_promise(request).await) });
@@ -248,9 +236,9 @@ mod tests {
 
     #[test]
     fn without_storage_work_stays_in_memory_and_is_reported() {
-        assert!(!Key::Theme.set("dark") && !Key::OpenTab.set("session"));
+        assert!(!Key::Theme.set("dark") && !Key::EditorText.set("text"));
         assert_eq!(
-            (Key::Theme.text().as_str(), Key::OpenTab.get()),
+            (Key::Theme.text().as_str(), Key::EditorText.get()),
             ("dark", None)
         );
         assert!(!has_lost_work());

@@ -1,4 +1,4 @@
-//! The user's saved lesson drafts, lectures, Go programs and clusters, which *My work* lists.
+//! The user's saved lesson drafts, lectures, Go programs and demonstrations, which *My work* lists.
 //!
 //! The index has one URL-encoded `KIND=NAME` line for each item, latest first. Each item's contents have
 //! a key of their own, so that saving one does not rewrite the others. Lines of unknown kinds are kept,
@@ -19,6 +19,7 @@ pub enum WorkKind {
     Draft,
     Lecture,
     Program,
+    /// A copy of a session that a lecture shows as a demonstration.
     Cluster,
 }
 

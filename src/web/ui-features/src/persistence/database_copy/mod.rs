@@ -49,7 +49,7 @@ fn supply_file_to_waiting_session(host: &Host, file: &Bytes) -> bool {
     }
     match link {
         Some(url) => spawn_local(reopen_link(host.clone(), url)),
-        None => persistence::restore_latest_saved_session(host),
+        None => persistence::retry_offered_session(host),
     }
     true
 }

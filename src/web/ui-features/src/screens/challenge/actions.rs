@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::attempt::{Submission, has_given_up, record_giving_up};
 use crate::{
+    persistence::{self, document::Activity},
     screens::{
         current::highlighted_tab,
         frame::Context,
@@ -191,6 +192,9 @@ impl Controller {
 
 /// Opens the named challenge. A URL returns to the user's attempt at it, if there is one.
 pub(in crate::screens) async fn prepare(host: &Host, name: &str, origin: Origin) -> Prepared {
+    if let Some(task) = Task::from_name(name).filter(|_| origin == Origin::Url) {
+        persistence::open_activity(host, Activity::Challenge(task.to_string())).await;
+    }
     let is_new = |task: &Task| {
         let is_same = |session: &Session| session.task() == Some(*task);
         match origin {

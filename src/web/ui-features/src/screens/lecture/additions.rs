@@ -2,16 +2,21 @@
 
 use std::{rc::Rc, sync::Arc};
 
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::texts::{Texts, in_language};
-use crate::{i18n::FeatureStrings as _, screens::my_work::archive::Item};
+use crate::{
+    i18n::FeatureStrings as _,
+    persistence::document::{Activity, input_lines, script_of},
+    screens::my_work::{item::Item, sessions::describe},
+};
 use lesson::{
     Lesson, LessonSummary,
     lecture::{Content, OwnPart, Part, SLIDES},
 };
-use session::Input;
+use session::{Input, Session, script::Style};
 use ui_base::{
     components::{Button, Field, Size},
     drawing::{geometry::text::elide_middle, prose::strip_markup},
@@ -19,10 +24,13 @@ use ui_base::{
     platform::{
         announce,
         keys::key_name,
-        storage::saved_work::{Details, WorkKind},
+        storage::{
+            saved_work::{Details, WorkKind},
+            sessions,
+        },
     },
 };
-use ui_host::host::{Host, StableHost, list_cluster};
+use ui_host::host::{Host, StableHost, links};
 
 /// The number of choices that are offered before the teacher types, and the most that a search shows.
 const SUGGESTIONS: usize = 7;
@@ -43,8 +51,33 @@ struct Choice {
     label: String,
     /// Further text that a search matches.
     terms: String,
-    /// The part's text, or `None` for the playground's current cluster.
-    part: Option<String>,
+    source: Source,
+}
+
+#[derive(Clone)]
+enum Source {
+    /// Holds the part's text.
+    Part(String),
+    /// A demonstration of the playground's current cluster.
+    Playground,
+    /// A demonstration of the saved session with this ID.
+    Session(String),
+}
+
+impl Source {
+    async fn to_part(&self, host: &Host, words: &Strings) -> Option<Part> {
+        match self {
+            Self::Part(text) => Part::parse(text),
+            Self::Playground => {
+                save_demonstration(&host.playground_session()?, String::new(), words)
+            }
+            Self::Session(id) => {
+                let (title, contents) = (sessions::summary(id)?.title, sessions::read(id).await?);
+                let session = links::replay_in_background(host, script_of(&contents)).await?;
+                save_demonstration(&session, title, words)
+            }
+        }
+    }
 }
 
 /// Returns the teacher's own material, and then the built-in kind.
@@ -60,7 +93,7 @@ fn list_choices(
     let choice = |label: &str, terms: &str, part: Option<String>| Choice {
         label: strip_markup(label),
         terms: terms.to_owned(),
-        part,
+        source: part.map_or(Source::Playground, Source::Part),
     };
     let mut own = vec![
         choice(strings.own_slide, strings.slides, Some("text.2".to_owned())),
@@ -102,6 +135,19 @@ fn list_choices(
                     ),
                 )
             }));
+        }
+    }
+    for session in sessions::work() {
+        if matches!(
+            Activity::parse(&session.activity),
+            Activity::Playground | Activity::Opened
+        ) {
+            let (title, terms) = describe(&session, words);
+            own.push(Choice {
+                label: format!("{} · {}", strings.demo, elide_middle(&title, TITLE_CHARS)),
+                terms,
+                source: Source::Session(session.id),
+            });
         }
     }
     let built_in = |kind: &str, title: &str, terms: &str, part| {
@@ -151,10 +197,20 @@ fn list_choices(
     )
 }
 
-/// Saves the playground under a title that names its first command, and returns the part that shows it.
-fn save_demonstration(host: &Host, words: &Strings) -> Option<Part> {
-    let playground = host.playground_session()?;
-    let item = list_cluster(&playground)?;
+/// Saves a copy of a session that never changes, and returns the part that shows it. Without a `title`, the
+/// copy is named after its first command.
+fn save_demonstration(session: &Session, title: String, words: &Strings) -> Option<Part> {
+    // A lecture's link may carry the copy, so it has no other branches.
+    let playground = session.without_other_branches();
+    let script = playground.to_script()?.to_text(Style::Short);
+    let same = WorkKind::Cluster.find(|other| input_lines(other).eq(input_lines(&script)));
+    let item = same.unwrap_or_else(|| WorkKind::Cluster.add("", &script));
+    if !title.is_empty() {
+        item.set_details(&Details {
+            title,
+            ..item.details()
+        });
+    }
     let details = item.details();
     let commands = || playground.inputs().filter(|input| input.is_command());
     if let Some(Input::Submit { line, .. }) = commands().next().filter(|_| details.title.is_empty())
@@ -202,21 +258,22 @@ pub(super) fn Additions(props: &Props) -> Html {
             .collect();
     }
     let add = |choice: &Choice| {
-        let (host, words, on_add, part) = (
+        let (host, words, on_add, source) = (
             props.host.0.clone(),
             props.words,
             props.on_add.clone(),
-            choice.part.clone(),
+            choice.source.clone(),
         );
         let query = query.setter();
         Callback::from(move |()| {
-            if let Some(part) = part
-                .as_deref()
-                .map_or_else(|| save_demonstration(&host, words), Part::parse)
-            {
-                query.set(String::new());
-                on_add.emit(part);
-            }
+            let (host, on_add, source) = (host.clone(), on_add.clone(), source.clone());
+            query.set(String::new());
+            spawn_local(async move {
+                match source.to_part(&host, words).await {
+                    Some(part) => on_add.emit(part),
+                    None => crate::screens::report_unreadable_session(&host),
+                }
+            });
         })
     };
     let first = choices

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::{saved::NEW_LECTURE, texts::Texts};
-use crate::{i18n::FeatureStrings as _, presentation, screens::my_work::archive::Item};
+use crate::{i18n::FeatureStrings as _, presentation, screens::my_work::item::Item};
 use lesson::lecture::{LECTURES, Lecture};
 use ui_base::{
     components::{Button, ListRow, Size, Target},

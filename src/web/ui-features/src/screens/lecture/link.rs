@@ -15,7 +15,7 @@ use super::{
 use crate::{
     i18n::FeatureStrings as _,
     presentation,
-    screens::{my_work::archive::Item, navigation::words},
+    screens::{my_work::item::Item, navigation::words},
     share::describe_files,
     share_url::public_url,
 };

@@ -17,16 +17,22 @@ pub(super) fn item_of(content: &Content) -> Option<SavedWork> {
     Some(SavedWork { kind, name })
 }
 
+/// Returns the items that a lecture's text refers to.
+pub(in crate::screens) fn items_in(lecture: &str) -> Vec<SavedWork> {
+    let parts = Lecture::parse(lecture).map_or_default(|lecture| lecture.parts);
+    parts
+        .iter()
+        .filter_map(|part| item_of(&part.content))
+        .collect()
+}
+
 /// Returns the items that the saved lectures refer to.
-pub(in crate::screens) fn items_in_lectures() -> Vec<SavedWork> {
+pub(crate) fn items_in_lectures() -> Vec<SavedWork> {
     let lectures = WorkKind::Lecture
         .list()
         .into_iter()
-        .filter_map(|item| Lecture::parse(&item.load()?).ok());
-    lectures
-        .flat_map(|lecture| lecture.parts)
-        .filter_map(|part| item_of(&part.content))
-        .collect()
+        .filter_map(|item| item.load());
+    lectures.flat_map(|lecture| items_in(&lecture)).collect()
 }
 
 /// Returns a lecture's text after its items were stored under other names. `moved` has the old and the new.

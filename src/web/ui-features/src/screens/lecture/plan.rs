@@ -14,7 +14,7 @@ use super::{
     own_parts, saved,
     texts::{Texts, time_span, use_texts},
 };
-use crate::{i18n::FeatureStrings as _, screens::my_work::archive::Item, share::render_contents};
+use crate::{i18n::FeatureStrings as _, screens::my_work::item::Item, share::render_contents};
 use lesson::{
     LessonSummary,
     lecture::{Content, LECTURES, Lecture, MAX_MINUTES, MAX_PARTS, MAX_TEXT_CHARS, OwnPart, Part},

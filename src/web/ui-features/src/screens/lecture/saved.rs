@@ -1,7 +1,7 @@
 //! Lectures in *My work*, and how a URL names them. A browser sends the query to the site's host, so the query
 //! has only a built-in lecture's name, or `3_NAME_end` with the name of a saved lecture.
 
-use crate::screens::{my_work::archive::Item, navigation::words};
+use crate::screens::{my_work::item::Item, navigation::words};
 use lesson::lecture::{LECTURES, Lecture, LectureError};
 use ui_base::platform::storage::saved_work::{Details, SavedWork, WorkKind};
 

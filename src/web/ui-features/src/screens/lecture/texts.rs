@@ -11,7 +11,7 @@ use crate::{
     i18n::FeatureStrings as _,
     screens::{
         library::fetch_lesson,
-        my_work::archive::Item,
+        my_work::item::Item,
         puzzle::{custom_assignment, fetch_levels},
     },
 };

@@ -1,14 +1,20 @@
-//! Exports all of the user's work to one file, and imports it. `src/app/session/README.md` describes the format.
+//! Exports work to one file, and imports it. The file has either everything, or what belongs to a student.
+//! `src/app/session/README.md` describes the format.
 
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::{
+    item::Item,
+    student_records::{self, Record},
+};
 use crate::{
     class::merge_stored_submissions,
     i18n::FeatureStrings as _,
-    screens::{puzzle, saved_progress::SavedProgress},
+    persistence::{self, document},
+    screens::{lecture, navigation, puzzle, saved_progress::SavedProgress},
 };
-use session::script::{Script, Style};
 use ui_base::{
     components::{Button, Size, Target, Variant},
     i18n::Strings,
@@ -16,72 +22,45 @@ use ui_base::{
         browser,
         storage::{
             Key,
-            saved_work::{Details, SavedWork, WorkKind},
+            saved_work::WorkKind,
+            sessions::{self, Summary},
         },
     },
 };
 use ui_host::host::Host;
+use units::StateHash;
 
 const HEADER: &str = r#"{"etcdscope-work":"#;
-const VERSION: u64 = 1;
+const VERSION: u64 = 2;
+const FILE_NAME: &str = "etcdscope-work.json";
 
-/// An item outside of storage: in an export, in a lecture's link, or deleted.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::screens) struct Item {
-    pub work: SavedWork,
-    pub details: Details,
-    pub contents: String,
+/// The size limit of a file to import.
+pub(in crate::screens) const MAX_FILE_BYTES: usize = 256 << 20;
+
+/// The contents of a file.
+#[derive(Default)]
+struct Archive {
+    /// Whether *Next student* wrote the file.
+    is_student: bool,
+    progress: String,
+    submissions: String,
+    records: Vec<Record>,
+    items: Vec<Item>,
+    sessions: Vec<(Summary, String)>,
 }
 
-impl Item {
-    pub(in crate::screens) fn load(work: SavedWork) -> Option<Self> {
-        Some(Self {
-            contents: work.load()?,
-            details: work.details(),
-            work,
-        })
-    }
+/// Why nothing was imported.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum ImportError {
+    Damaged,
+    /// The file is a student's, and this browser has another student's work or other answers.
+    Conflict,
+}
 
-    pub(in crate::screens) fn to_json(&self) -> Value {
-        json!({
-            "kind": self.work.kind.name(),
-            "name": self.work.name,
-            "time": self.details.time,
-            "title": self.details.title,
-            "contents": self.contents,
-        })
-    }
-
-    /// Returns `None` unless every element of the array is an item.
-    pub(in crate::screens) fn all_from_json(items: &Value) -> Option<Vec<Self>> {
-        let item = |json: &Value| {
-            let text = |field: &str| json[field].as_str().map(str::to_owned);
-            Some(Self {
-                work: SavedWork {
-                    kind: WorkKind::from_name(&text("kind")?)?,
-                    name: text("name").filter(|name| !name.is_empty())?,
-                },
-                details: Details {
-                    time: json["time"].as_u64()?,
-                    title: text("title")?,
-                },
-                contents: text("contents")?,
-            })
-        };
-        items.as_array()?.iter().map(item).collect()
-    }
-
-    /// Stores the item without replacing another. Returns where it is, and whether it was new.
-    pub(in crate::screens) fn store(&self) -> (SavedWork, bool) {
-        let kind = self.work.kind;
-        if let Some(same) = kind.find(|text| text == self.contents) {
-            return (same, false);
-        }
-        let work = SavedWork::unused(kind, &self.work.name);
-        work.save(&self.contents);
-        work.set_details(&self.details);
-        (work, true)
-    }
+pub(super) struct Imported {
+    /// The number of new items, sessions and submissions.
+    pub count: usize,
+    pub is_student: bool,
 }
 
 pub(in crate::screens) fn export_progress() -> String {
@@ -98,37 +77,118 @@ pub(in crate::screens) fn import_progress(text: &str) -> bool {
     progress.is_some()
 }
 
-fn export(host: &Host) -> String {
-    let has_commands =
-        |script: &String| Script::parse(script).is_ok_and(|script| script.command_count() > 0);
-    let playground = host
-        .playground_session()
-        .and_then(|session| Some(session.to_script()?.to_text(Style::Short)))
-        .filter(has_commands)
-        .map(|contents| Item {
-            work: SavedWork::unused(WorkKind::Cluster, "playground"),
-            details: Details {
-                time: browser::unix_time(),
-                title: String::new(),
-            },
-            contents,
-        });
-    let saved = WorkKind::ALL
-        .into_iter()
-        .flat_map(WorkKind::list)
-        .filter_map(Item::load);
-    let items: Value = playground
-        .into_iter()
-        .chain(saved)
-        .map(|item| item.to_json())
-        .collect();
-    let (progress, submissions) = (
-        Value::from(export_progress()),
-        Value::from(Key::Submissions.text()),
-    );
-    format!(
-        "{HEADER}{VERSION},\n\"progress\":{progress},\n\"submissions\":{submissions},\n\"items\":{items}}}\n"
-    )
+impl Archive {
+    /// Returns the student's work and the items of these kinds, without the sessions.
+    fn load(kinds: &[WorkKind]) -> Self {
+        let items = kinds.iter().flat_map(|kind| kind.list());
+        Self {
+            progress: export_progress(),
+            records: student_records::load(),
+            items: items.filter_map(Item::load).collect(),
+            ..Self::default()
+        }
+    }
+
+    /// Returns `None` if a session can't be read.
+    async fn with_sessions(mut self) -> Option<Self> {
+        for summary in sessions::work() {
+            let contents = sessions::read(&summary.id).await?;
+            self.sessions.push((summary, contents));
+        }
+        Some(self)
+    }
+
+    fn to_text(&self) -> String {
+        let session = |(summary, contents): &(Summary, String)| json!({ "summary": summary.encode(), "contents": contents });
+        let record = |(name, text): &Record| (name.clone(), Value::from(text.as_str()));
+        let fields = [
+            ("student", self.is_student.into()),
+            ("progress", self.progress.as_str().into()),
+            ("submissions", self.submissions.as_str().into()),
+            (
+                "records",
+                Value::Object(self.records.iter().map(record).collect()),
+            ),
+            ("items", self.items.iter().map(Item::to_json).collect()),
+            ("sessions", self.sessions.iter().map(session).collect()),
+        ];
+        let fields = fields.map(|(name, value)| format!("\"{name}\":{value}"));
+        format!("{HEADER}{VERSION},\n{}}}\n", fields.join(",\n"))
+    }
+
+    fn parse(text: &str) -> Option<Self> {
+        let mut json: Value = serde_json::from_str(text).ok()?;
+        match json["etcdscope-work"].as_u64()? {
+            1 => (json["records"], json["sessions"]) = (Map::new().into(), json!([])),
+            VERSION => {}
+            _ => return None,
+        }
+        let text = |value: &Value| value.as_str().map(str::to_owned);
+        let session = |json: &Value| {
+            Some((
+                Summary::decode(json["summary"].as_str()?),
+                text(&json["contents"])?,
+            ))
+        };
+        let record = |(name, value): (&String, &Value)| Some((name.clone(), text(value)?));
+        Some(Self {
+            is_student: json["student"] == true,
+            progress: text(&json["progress"])?,
+            submissions: text(&json["submissions"])?,
+            records: json["records"]
+                .as_object()?
+                .iter()
+                .map(record)
+                .collect::<Option<_>>()?,
+            items: Item::all_from_json(&json["items"])?,
+            sessions: json["sessions"]
+                .as_array()?
+                .iter()
+                .map(session)
+                .collect::<Option<_>>()?,
+        })
+    }
+}
+
+fn student_work() -> Archive {
+    Archive {
+        is_student: true,
+        ..Archive::load(&[WorkKind::Program])
+    }
+}
+
+/// Returns the file of everything that *Next student* clears, or `None` if some of it can't be read.
+pub(super) async fn export_student() -> Option<String> {
+    Some(student_work().with_sessions().await?.to_text())
+}
+
+/// Returns a hash that changes when a student adds to their work, but not when only a clock runs.
+pub(super) fn student_fingerprint() -> u64 {
+    let (mut work, mut hash) = (student_work(), StateHash::new());
+    for (_, text) in &mut work.records {
+        *text = document::input_lines(text).collect();
+    }
+    let session_hash = |session: &Summary| {
+        StateHash::new()
+            .bytes(session.id.as_bytes())
+            .len(session.commands)
+            .finish()
+    };
+    let sessions = sessions::work()
+        .iter()
+        .map(session_hash)
+        .fold(0, u64::wrapping_add);
+    hash.bytes(work.to_text().as_bytes()).u64(sessions).finish()
+}
+
+/// Returns a student's file that has only these records.
+pub(super) fn export_records(records: &[Record]) -> String {
+    let archive = Archive {
+        is_student: true,
+        records: records.to_vec(),
+        ..Archive::default()
+    };
+    archive.to_text()
 }
 
 pub(in crate::screens) fn is_export(text: &str) -> bool {
@@ -136,38 +196,78 @@ pub(in crate::screens) fn is_export(text: &str) -> bool {
     start.take(HEADER.len()).eq(HEADER.chars())
 }
 
-/// Returns the number of new items, or `None` if the file is damaged. Then nothing has been imported.
-pub(in crate::screens) fn import(text: &str) -> Option<usize> {
-    let json: Value = serde_json::from_str(text).ok()?;
-    let items =
-        Item::all_from_json(&json["items"]).filter(|_| json["etcdscope-work"] == VERSION)?;
-    let (progress, submissions) = (json["progress"].as_str()?, json["submissions"].as_str()?);
-    // Lectures come last, because the items that they refer to may have other names here.
-    let (lectures, others): (Vec<Item>, Vec<Item>) = items
-        .into_iter()
-        .rev()
-        .partition(|item| item.work.kind == WorkKind::Lecture);
-    let stored: Vec<_> = others
-        .iter()
-        .map(|item| (item.work.clone(), item.store()))
-        .collect();
-    let mut count = stored.iter().filter(|(_, (_, is_new))| *is_new).count();
-    let moved: Vec<_> = stored
-        .into_iter()
-        .map(|(from, (to, _))| (from, to))
-        .collect();
-    for mut lecture in lectures {
-        lecture.contents = crate::screens::lecture::with_moved_items(&lecture.contents, &moved);
-        count += usize::from(lecture.store().1);
+/// Adds a file's contents to this browser's work, and replaces nothing.
+pub(super) async fn import(text: &str) -> Result<Imported, ImportError> {
+    let mut archive = Archive::parse(text).ok_or(ImportError::Damaged)?;
+    match student_records::conflict_with_stored(&archive.records) {
+        true if archive.is_student => return Err(ImportError::Conflict),
+        true => {}
+        false => student_records::store(&archive.records),
     }
-    import_progress(progress);
-    Some(count + merge_stored_submissions(submissions))
+    // Lectures come last, because the items that they refer to may have other names here.
+    let (lectures, mut others): (Vec<Item>, Vec<Item>) =
+        (archive.items.into_iter().rev()).partition(|item| item.work.kind == WorkKind::Lecture);
+    // In version 1, a session was a cluster like a lecture's demonstration.
+    let used: Vec<_> = lectures
+        .iter()
+        .flat_map(|item| lecture::items_in(&item.contents))
+        .collect();
+    let is_session =
+        |item: &mut Item| item.work.kind == WorkKind::Cluster && !used.contains(&item.work);
+    for item in others.extract_if(.., is_session) {
+        archive
+            .sessions
+            .push(document::from_script(&item.contents, &item.details));
+    }
+    let (mut count, mut moved) = (0, Vec::new());
+    for item in others {
+        let (work, is_new) = item.store();
+        count += usize::from(is_new);
+        moved.push((item.work, work));
+    }
+    for mut item in lectures {
+        item.contents = lecture::with_moved_items(&item.contents, &moved);
+        count += usize::from(item.store().1);
+    }
+    for (summary, contents) in archive.sessions {
+        let (id, is_new) = document::add(
+            Summary {
+                is_work: true,
+                ..summary
+            },
+            &contents,
+        )
+        .await;
+        count += usize::from(is_new);
+        // The page may reload next, which must not interrupt the write.
+        sessions::read_back(&id).await;
+    }
+    import_progress(&archive.progress);
+    Ok(Imported {
+        count: count + merge_stored_submissions(&archive.submissions),
+        is_student: archive.is_student,
+    })
 }
 
 pub fn render_export_button(host: &Host, words: &Strings, variant: Variant, size: Size) -> Html {
     let host = host.clone();
+    let onclick = move |event: MouseEvent| {
+        event.prevent_default();
+        let host = host.clone();
+        spawn_local(async move {
+            persistence::save_now(&host);
+            let everything = Archive {
+                submissions: Key::Submissions.text(),
+                ..Archive::load(&WorkKind::ALL)
+            };
+            match everything.with_sessions().await {
+                Some(archive) => _ = browser::download_text(FILE_NAME, &archive.to_text()),
+                None => host
+                    .set_screen_error(Some(navigation::words().my_work().cannot_export.to_owned())),
+            }
+        });
+    };
     html! {
-        <Button {variant} {size} target={Target::generated_file("etcdscope-work.json")}
-            onclick={move |event| browser::download_text_on_click(&event, &export(&host))}>{ words.my_work().export }</Button>
+        <Button {variant} {size} target={Target::generated_file(FILE_NAME)} {onclick}>{ words.my_work().export }</Button>
     }
 }

@@ -1,12 +1,16 @@
-//! *My work*: the page that lists the user's exercises, lectures, Go programs and earlier clusters.
+//! *My work*: the page that lists the user's sessions, exercises, lectures and Go programs.
 
 pub(super) mod archive;
-mod items;
+pub(super) mod item;
+mod next_student;
+mod row;
+pub(super) mod sessions;
+mod student_records;
 
 use std::cell::RefCell;
 
 use gloo::events::EventListener;
-use web_sys::HtmlInputElement;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{
@@ -15,28 +19,33 @@ use super::{
     lecture, navigation, puzzle,
     saved_progress::SavedProgress,
 };
-use crate::i18n::FeatureStrings as _;
-use archive::Item;
+use crate::{i18n::FeatureStrings as _, persistence};
+use archive::ImportError;
+use item::Item;
+pub(crate) use next_student::NextStudent;
+use row::Row;
 use ui_base::{
-    components::{Button, Field, FileButton, IconButton, Notice, Page, Size, Tone, Variant},
+    components::{Button, FileButton, Notice, Page, Size, Tone, Variant},
     drawing::icon::Glyph,
     platform::{
-        announce, browser, file_upload,
-        keys::key_name,
-        route::Screen,
+        announce, browser,
+        route::{Screen, history},
         storage::{
-            has_lost_work,
+            Key, has_lost_work,
             saved_work::{Details, SavedWork, WorkKind},
+            sessions::{self as store, Summary},
         },
     },
 };
-use ui_host::host::Host;
+use ui_host::host::{Host, RestoreStatus};
 
-const RENAME_FIELD_ID: &str = "work-title";
+const UNDO_BUTTON: &str = "[data-act=undo-change]";
 
 /// What the user did last. It is shown until the next action.
 enum Change {
     Deleted(Item),
+    /// Holds the session's contents too.
+    DeletedSession(Summary, String),
     /// Holds the exported progress.
     ResetProgress(String),
     Imported(usize),
@@ -49,13 +58,33 @@ thread_local! {
     static CHANGES: RefCell<Vec<Change>> = RefCell::default();
 }
 
-/// Imports an exported file, and shows the result on this page.
-pub(super) fn import(host: &Host, text: &str) {
-    let Some(count) = archive::import(text) else {
-        return host.set_screen_error(Some(navigation::words().my_work().damaged_file.to_owned()));
-    };
-    record(Change::Imported(count));
-    navigation::open(host, Screen::MyWork);
+/// Imports an exported file, and shows the result on this page. A student's file continues the open assignment.
+pub(super) async fn import(host: Host, text: String) {
+    let strings = navigation::words().my_work();
+    let is_assignment = matches!(
+        super::current(&host),
+        Screen::Homework(_) | Screen::Custom | Screen::Puzzle(_) | Screen::Sheet(_)
+    );
+    let route = next_student::route_to_start(&host).await;
+    match archive::import(&text).await {
+        Err(error) => {
+            browser::close_popovers();
+            host.set_screen_error(Some(match error {
+                ImportError::Damaged => strings.damaged_file.to_owned(),
+                ImportError::Conflict => strings.conflicting_file.to_owned(),
+            }));
+        }
+        // A reload would lose what full storage has refused.
+        Ok(imported) if imported.is_student && is_assignment && !has_lost_work() => {
+            persistence::save_now(&host);
+            host.set_restore_status(RestoreStatus::Abandoned);
+            history::reload_at(&route);
+        }
+        Ok(imported) => {
+            record(Change::Imported(imported.count));
+            navigation::open(&host, Screen::MyWork);
+        }
+    }
 }
 
 fn record(change: Change) {
@@ -68,6 +97,7 @@ fn record(change: Change) {
 fn undo() {
     match CHANGES.with_borrow_mut(Vec::pop) {
         Some(Change::Deleted(item)) => drop(item.store()),
+        Some(Change::DeletedSession(summary, contents)) => store::write(&summary, &contents),
         Some(Change::ResetProgress(progress)) => _ = archive::import_progress(&progress),
         Some(Change::Imported(_) | Change::Refused(_)) | None => {}
     }
@@ -82,7 +112,6 @@ fn reset_progress() {
 struct View<'a> {
     context: &'a Context,
     redraw: UseForceUpdateHandle,
-    renamed: UseStateHandle<Option<SavedWork>>,
     in_lectures: Vec<SavedWork>,
 }
 
@@ -92,29 +121,19 @@ pub(super) fn MyWorkScreen(context: &Context) -> Html {
     let view = View {
         context,
         redraw: use_force_update(),
-        renamed: use_state_eq(|| None),
         in_lectures: lecture::items_in_lectures(),
     };
-    let redraw = view.redraw.clone();
+    let (redraw, saved) = (view.redraw.clone(), host.clone());
     use_effect_with((), move |()| {
-        // Another tab has saved something.
-        let listener = browser::window()
-            .map(|window| EventListener::new(&window, "storage", move |_| redraw.force_update()));
-        move || drop(listener)
+        // This tab or another has saved something.
+        let listeners = ["storage", store::CHANGE_EVENT].map(|event| {
+            let redraw = redraw.clone();
+            browser::window()
+                .map(|window| EventListener::new(&window, event, move |_| redraw.force_update()))
+        });
+        persistence::save_now(&saved);
+        move || drop(listeners)
     });
-    use_effect_with(view.renamed.is_some(), |_| {
-        browser::focus_and_select(RENAME_FIELD_ID);
-    });
-    let on_file = {
-        let host = host.clone();
-        move |event: Event| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            if let Some(file) = file_upload::first_file(&input) {
-                files::open_file(&host, file);
-            }
-            input.set_value("");
-        }
-    };
     let strings = words.my_work();
     let guide = html! {
         <>
@@ -127,7 +146,7 @@ pub(super) fn MyWorkScreen(context: &Context) -> Html {
             <p class="text-caption">{ strings.export_about }</p>
             { archive::render_export_button(host, words, Variant::Primary, Size::Large) }
             <div class="page__tools">
-                <FileButton variant={Variant::Quiet} onchange={on_file}>{ strings.import }</FileButton>
+                <FileButton variant={Variant::Quiet} onchange={files::chosen_file_handler(host)}>{ strings.import }</FileButton>
                 <Button variant={Variant::Quiet} onclick={view.action(reset_progress)}>{ strings.reset_progress }</Button>
             </div>
         </>
@@ -139,7 +158,15 @@ pub(super) fn MyWorkScreen(context: &Context) -> Html {
     };
     frame.render(context, html! {
         <Page test_id="my-work" top={context.render_link_to_teaching()} heading={strings.title} text={strings.about} {guide} {foot}>
-            <div class="stack">{ for WorkKind::ALL.map(|kind| view.render_section(kind)) }</div>
+            <div class="stack">
+                { view.render_sessions() }
+                { for WorkKind::ALL.map(|kind| view.render_items(kind)) }
+                <section class="card">
+                    <h2 class="card__title">{ strings.shared_computer }</h2>
+                    <p class="text-caption">{ strings.shared_computer_about }</p>
+                    <NextStudent host={context.host.clone()} {words} name={Key::StudentName.text()} />
+                </section>
+            </div>
         </Page>
     })
 }
@@ -162,6 +189,10 @@ impl View<'_> {
                     (words.my_work().deleted)(&item.describe(words).0),
                     Tone::Caution,
                 ),
+                Change::DeletedSession(summary, _) => (
+                    (words.my_work().deleted)(&sessions::describe(summary, words).0),
+                    Tone::Caution,
+                ),
                 Change::ResetProgress(_) => {
                     (words.my_work().progress_was_reset.to_owned(), Tone::Caution)
                 }
@@ -182,7 +213,36 @@ impl View<'_> {
         })
     }
 
-    fn render_section(&self, kind: WorkKind) -> Html {
+    fn render_sessions(&self) -> Html {
+        let strings = self.context.words.my_work();
+        let rows = store::work()
+            .into_iter()
+            .map(|summary| self.render_session(summary));
+        render_section(
+            "session",
+            strings.sessions,
+            strings.no_sessions,
+            Html::default(),
+            rows.collect(),
+        )
+    }
+
+    fn render_session(&self, summary: Summary) -> Html {
+        let (words, host, id) = (self.context.words, &self.context.host.0, &summary.id);
+        let (title, caption) = sessions::describe(&summary, words);
+        let action = |action: fn(&Host, String)| {
+            let (host, id) = (host.clone(), id.clone());
+            Callback::from(move |_| action(&host, id.clone()))
+        };
+        let (renamed, is_open) = (id.clone(), host.document_id() == *id);
+        html! {
+            <Row key={id.clone()} {words} {title} {caption} time={summary.time_ms / 1_000} note={is_open.then_some(words.my_work().is_open)}
+                on_open={action(persistence::open_session)} on_delete={action(|host, id| spawn_local(delete_session(host.clone(), id)))}
+                on_rename={move |title: String| store::rename(&renamed, &title)} />
+        }
+    }
+
+    fn render_items(&self, kind: WorkKind) -> Html {
         let (words, host) = (self.context.words, self.context.host.0.clone());
         let mut items: Vec<Item> = kind.list().into_iter().filter_map(Item::load).collect();
         units::Arrange::arrange_by_key(&mut items[..], |item| std::cmp::Reverse(item.details.time));
@@ -191,30 +251,44 @@ impl View<'_> {
                 <Button size={Size::Small} icon={Glyph::Plus} onclick={move |_| editor::open_template(&host)}>{ words.my_work().new_exercise }</Button>
             },
             WorkKind::Lecture => super::lecture::render_new_lecture_button(&host, words),
+            WorkKind::Cluster if items.is_empty() => return Html::default(),
             WorkKind::Program | WorkKind::Cluster => Html::default(),
         };
-        html! {
-            <section class="card" data-testid={format!("work-{}", kind.name())}>
-                <div class="inline"><h2 class="card__title">{ words.my_work().kinds[kind as usize] }</h2><span class="push">{ new }</span></div>
-                if items.is_empty() {
-                    <p class="text-caption">{ words.my_work().empty[kind as usize] }</p>
-                } else {
-                    <ul class="list">{ for items.into_iter().map(|item| self.render_item(item)) }</ul>
-                }
-            </section>
-        }
+        let (strings, rows) = (
+            words.my_work(),
+            items.into_iter().map(|item| self.render_item(item)),
+        );
+        let empty = strings
+            .empty
+            .get(kind as usize)
+            .copied()
+            .unwrap_or_default();
+        render_section(
+            kind.name(),
+            strings.kinds[kind as usize],
+            empty,
+            new,
+            rows.collect(),
+        )
     }
 
     fn render_item(&self, item: Item) -> Html {
         let (words, host) = (self.context.words, self.context.host.0.clone());
-        let ((title, summary), key) = (item.describe(words), item.work.name.clone());
-        if self.renamed.as_ref() == Some(&item.work) {
-            return html! { <li {key} class="work__item">{ self.render_title_field(item, title) }</li> };
-        }
-        let time = gradebook::format_time(browser::to_local_time(item.details.time));
+        let ((title, caption), key, time) = (
+            item.describe(words),
+            item.work.name.clone(),
+            item.details.time,
+        );
         let is_needed = self.in_lectures.contains(&item.work);
-        let (opened, renamed, work) = (item.clone(), self.renamed.setter(), item.work.clone());
-        let delete = self.action(move || {
+        let (opened, renamed, redraw) = (item.clone(), item.work.clone(), self.redraw.clone());
+        let on_rename = move |title| {
+            renamed.set_details(&Details {
+                title,
+                ..renamed.details()
+            });
+            redraw.force_update();
+        };
+        let on_delete = self.action(move || {
             if is_needed {
                 return record(Change::Refused(item.clone()));
             }
@@ -223,43 +297,43 @@ impl View<'_> {
                 Item::load(item.work.clone()).unwrap_or_else(|| item.clone()),
             ));
             item.work.remove();
-            browser::reveal_when_rendered("[data-act=undo-change]".to_owned());
+            browser::reveal_when_rendered(UNDO_BUTTON.to_owned());
         });
         html! {
-            <li {key} class="work__item">
-                <button type="button" class="list__row" onclick={move |_| opened.open(&host)}>
-                    <span class="text-label truncate">{ &title }</span>
-                    <small class="text-caption truncate">{ summary }</small>
-                    <small class="text-caption push">if is_needed { <b>{ words.my_work().in_lecture }</b>{ " · " } }{ time }</small>
-                </button>
-                <IconButton icon={Glyph::Pen} label={format!("{}: {title}", words.my_work().rename)} onclick={move |_| renamed.set(Some(work.clone()))} />
-                <IconButton icon={Glyph::Cross} label={format!("{}: {title}", words.my_work().delete)} onclick={delete} />
-            </li>
+            <Row {key} {words} {title} {caption} {time} note={is_needed.then_some(words.my_work().in_lecture)}
+                on_open={move |_| opened.open(&host)} {on_rename} {on_delete} />
         }
     }
+}
 
-    fn render_title_field(&self, Item { work, details, .. }: Item, title: String) -> Html {
-        let oninput = move |event: InputEvent| {
-            let title = event.target_unchecked_into::<HtmlInputElement>().value();
-            work.set_details(&Details {
-                title: title.trim().to_owned(),
-                ..details
-            });
-        };
-        let close = {
-            let renamed = self.renamed.setter();
-            Callback::from(move |()| renamed.set(None))
-        };
-        let onblur = close.reform(drop);
-        let onkeydown = move |event: KeyboardEvent| {
-            if matches!(key_name(&event).as_str(), "Enter" | "Escape") {
-                // Enter would go on to press the button that gets the focus.
-                event.prevent_default();
-                close.emit(());
-            }
-        };
-        html! {
-            <Field><input id={RENAME_FIELD_ID} type="text" maxlength="100" aria-label={self.context.words.my_work().rename} value={title} {oninput} {onkeydown} {onblur} /></Field>
+async fn delete_session(host: Host, id: String) {
+    persistence::save_now(&host);
+    if let Some(summary) = store::summary(&id) {
+        if let Some(contents) = store::read(&id).await {
+            record(Change::DeletedSession(summary, contents));
         }
+        host.discard_document(&id);
+        store::remove(&id);
+        store::release(&id);
+        browser::reveal_when_rendered(UNDO_BUTTON.to_owned());
+    }
+}
+
+fn render_section(
+    name: &str,
+    heading: &'static str,
+    empty: &'static str,
+    new: Html,
+    rows: Vec<Html>,
+) -> Html {
+    html! {
+        <section class="card" data-testid={format!("work-{name}")}>
+            <div class="inline"><h2 class="card__title">{ heading }</h2><span class="push">{ new }</span></div>
+            if rows.is_empty() {
+                <p class="text-caption">{ empty }</p>
+            } else {
+                <ul class="list">{ for rows }</ul>
+            }
+        </section>
     }
 }

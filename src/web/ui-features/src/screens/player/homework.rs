@@ -1,7 +1,7 @@
 //! Opens a student's homework, and keeps its record in step with the session.
 
 use super::{
-    opening::{load_with_resources, open_player},
+    opening::{load_with_resources, open_player, open_saved_sessions},
     sessions::{self, Pass},
 };
 use crate::{
@@ -16,7 +16,7 @@ use session::{
     play::{Progress, Standing},
 };
 use ui_base::platform::route::{Route, Screen};
-use ui_host::host::{Host, Session, links};
+use ui_host::host::{Host, Session, SessionOrigin, links};
 
 /// Opens the lesson that the URL assigns, or resumes it if the student has begun.
 pub(in crate::screens) async fn prepare_homework(host: &Host) -> Prepared {
@@ -31,7 +31,9 @@ pub(in crate::screens) async fn prepare_homework(host: &Host) -> Prepared {
     if hides_answers {
         answers.hide_right_answers();
     }
+    open_saved_sessions(host, &version.source, SessionOrigin::Homework).await;
     if answers.needs_upgrade() {
+        open_saved_sessions(host, &version.source, SessionOrigin::Own).await;
         let single = replay_single_session(host, &answers).await?;
         answers.upgrade(&lesson, single.as_ref());
         let is_lesson = |session: &Session| LessonVersion::of(session).as_ref() == Some(&version);

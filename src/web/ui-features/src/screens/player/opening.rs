@@ -6,6 +6,10 @@ use super::{HINTS_REQUESTED, homework::adopt_restored_session, sessions::Pass};
 use crate::{
     homework::{self, version::LessonVersion},
     i18n::FeatureStrings as _,
+    persistence::{
+        self,
+        document::{Activity, lesson_id},
+    },
     presentation,
     screens::{
         lecture,
@@ -26,10 +30,21 @@ use ui_host::host::{Host, Session, SessionOrigin};
 pub(in crate::screens) async fn prepare_active_lesson(host: &Host) -> Prepared {
     if let Some(version) = host.read(LessonVersion::of) {
         let lesson = library::load(&version).await.ok_or_else(load_failed)?;
+        open_saved_sessions(host, &version.source, host.origin()).await;
         adopt_restored_session(host, &version, &lesson).await;
         open_player(host);
     }
     Ok(None)
+}
+
+/// Opens the lesson's sessions from earlier visits, so that it can resume them. An embed begins anew.
+pub(super) async fn open_saved_sessions(host: &Host, source: &LessonSource, origin: SessionOrigin) {
+    let activity = match origin {
+        SessionOrigin::Homework => Activity::Homework(lesson_id(source)),
+        _ if browser::is_in_iframe() => return,
+        _ => Activity::Lesson(lesson_id(source)),
+    };
+    persistence::open_activity(host, activity).await;
 }
 
 /// Returns a lesson with the programs and the snapshot that a new session needs. `invalid` returns the error
@@ -122,6 +137,10 @@ async fn open_lesson(host: &Host, name: String, step: Option<usize>) -> Prepared
     };
     let saved = library::summary(&name)
         .map(|summary| SavedProgress::load().completed_steps(&summary) % summary.steps);
+    // After *Reset progress*, a lesson begins anew.
+    if SavedProgress::load().has_opened(&name) {
+        open_saved_sessions(host, &version.source, SessionOrigin::Own).await;
+    }
     let first_step = step.or(saved).unwrap_or(0);
     precompile_programs(&lesson, first_step, 0).await;
     switch_session(host, is_at_step, || {
@@ -145,6 +164,7 @@ pub(in crate::screens) async fn prepare_linked_lesson(host: &Host) -> Prepared {
     let version = LessonVersion::current(LessonSource::Own(text.clone()));
     let lesson = load_with_resources(&version, broken_link).await?;
     let new_session = play::open_custom_at_step(&lesson, &text, 0).map_err(|_| broken_link())?;
+    open_saved_sessions(host, &version.source, SessionOrigin::Own).await;
     let source = Some(LessonSource::Own(text));
     switch_session(
         host,

@@ -34,7 +34,7 @@ use lesson::{
 pub(crate) use links::{
     CopyButton, custom_assignment, custom_link, open_custom, render_link_from_lesson,
 };
-pub(crate) use record::{export_progress, import_progress, reset_progress};
+pub(crate) use record::{export_progress, import_progress, is_blank_record, reset_progress};
 use session::play::puzzle::{Game, Variant};
 use ui_base::{assets, components::Button, go};
 use ui_host::{

@@ -75,6 +75,11 @@ impl Record {
     }
 }
 
+/// Whether a stored record has no move, hint or fix.
+pub(crate) fn is_blank_record(text: &str) -> bool {
+    Record::parse(text) == Record::default()
+}
+
 /// Returns a line of the progress file for each puzzle that was begun. The lines have no `=`, so earlier
 /// versions skip them.
 pub(crate) fn export_progress() -> String {

@@ -8,7 +8,7 @@ use ui_base::{
     command::UiCommand,
     components::{MenuItem, Target},
     i18n::Strings,
-    platform::{announce, browser, route::history},
+    platform::{announce, browser},
     prefs::Prefs,
 };
 use ui_cluster::{checks, i18n::ClusterStrings as _};
@@ -80,8 +80,7 @@ fn render_new_session_item(
             event.prevent_default();
             return pending_confirmation.set(Some(members));
         }
-        persistence::archive_current_session(&host);
-        history::reload_with_new_session(members);
+        persistence::start_new_session(&host, members);
     });
     html! {
         <MenuItem {act} {onclick}>{ if is_confirming { (strings.confirm_new_session)(members) } else { label } }</MenuItem>

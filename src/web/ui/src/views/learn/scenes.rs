@@ -99,7 +99,7 @@ pub(super) fn render_scenes_menu(pane: &PanelProps) -> Html {
                     { for PlaygroundScene::ALL.map(scene) }
                     <hr />
                     { for CLUSTER_SIZES.map(empty) }
-                    <MenuItem onclick={open_work}>{ strings.earlier_clusters }</MenuItem>
+                    <MenuItem onclick={open_work}>{ strings.saved_sessions }</MenuItem>
                 }
             </Menu>
         </span>

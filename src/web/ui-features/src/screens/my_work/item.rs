@@ -1,6 +1,7 @@
-//! How each kind of saved item is described and opened.
+//! A saved draft, lecture, program or demonstration, and how each kind is described and opened.
 
-use super::archive::Item;
+use serde_json::{Value, json};
+
 use crate::{
     i18n::FeatureStrings as _,
     screens::{editor, files, lecture, navigation},
@@ -11,9 +12,71 @@ use session::{Input, script::Script};
 use ui_base::{
     drawing::prose::strip_markup,
     i18n::Strings,
-    platform::{route::Screen, storage::saved_work::WorkKind},
+    platform::{
+        route::Screen,
+        storage::saved_work::{Details, SavedWork, WorkKind},
+    },
 };
 use ui_host::host::{Host, links};
+
+/// An item outside of storage: in an export, in a lecture's link, or deleted.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(in crate::screens) struct Item {
+    pub work: SavedWork,
+    pub details: Details,
+    pub contents: String,
+}
+
+impl Item {
+    pub(in crate::screens) fn load(work: SavedWork) -> Option<Self> {
+        Some(Self {
+            contents: work.load()?,
+            details: work.details(),
+            work,
+        })
+    }
+
+    pub(in crate::screens) fn to_json(&self) -> Value {
+        json!({
+            "kind": self.work.kind.name(),
+            "name": self.work.name,
+            "time": self.details.time,
+            "title": self.details.title,
+            "contents": self.contents,
+        })
+    }
+
+    /// Returns `None` unless every element of the array is an item.
+    pub(in crate::screens) fn all_from_json(items: &Value) -> Option<Vec<Self>> {
+        let item = |json: &Value| {
+            let text = |field: &str| json[field].as_str().map(str::to_owned);
+            Some(Self {
+                work: SavedWork {
+                    kind: WorkKind::from_name(&text("kind")?)?,
+                    name: text("name").filter(|name| !name.is_empty())?,
+                },
+                details: Details {
+                    time: json["time"].as_u64()?,
+                    title: text("title")?,
+                },
+                contents: text("contents")?,
+            })
+        };
+        items.as_array()?.iter().map(item).collect()
+    }
+
+    /// Stores the item without replacing another. Returns where it is, and whether it was new.
+    pub(in crate::screens) fn store(&self) -> (SavedWork, bool) {
+        let kind = self.work.kind;
+        if let Some(same) = kind.find(|text| text == self.contents) {
+            return (same, false);
+        }
+        let work = SavedWork::unused(kind, &self.work.name);
+        work.save(&self.contents);
+        work.set_details(&self.details);
+        (work, true)
+    }
+}
 
 fn last_command(script: &Script) -> Option<String> {
     let inputs = &script.branches.last()?.inputs;
