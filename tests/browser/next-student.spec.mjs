@@ -8,7 +8,7 @@ import { sessionTitles } from "./my-work.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 import { addFiles, download, rowsOf, summaryIs } from "./submissions.mjs";
 
-const NAMES = ["Ann", "Bob", "Cy"];
+const NAMES = ["Ines", "Jun", "Kofi"];
 const ASSIGNMENTS = {
   task: {
     query: "homework=core-keys.1.4",
@@ -86,7 +86,7 @@ for (const [seed, tag] of [
         for (const name of [...NAMES.slice(start), ...NAMES.slice(0, start)]) {
           await visit(user, assignment.query);
           await assignment.ready(user);
-          expect(await storedText(user)).not.toMatch(/secret-of|del user|put hi|\b(Ann|Bob|Cy)\b/);
+          expect(await storedText(user)).not.toMatch(/secret-of|del user|put hi|Ines|\bJun\b|Kofi/);
           await expect(user.page.locator("body")).not.toContainText(/secret-of|Solved/);
           const nameField = user.byTestId("homework").getByLabel("Your name").first();
           await expect(nameField).toHaveValue("");

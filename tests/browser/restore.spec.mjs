@@ -89,5 +89,5 @@ test("restore: full storage is reported at once, and saving resumes when there i
   await page.evaluate(() => (IDBObjectStore.prototype.put = window.put));
   await exec(page, "etcdctl get saved");
   await savedToDatabase(page, "put unsaved 2");
-  await expect(page.getByTestId("kept")).toBeHidden();
+  await expect(page.getByTestId("kept")).toHaveAttribute("data-shown", "false");
 });
