@@ -10,10 +10,10 @@ import * as locks from "./locks.js";
 /** @typedef {{summary?: string, contents?: string}} Change Without a summary, it deletes the session. */
 /** @typedef {{id: string, contents: string, isOwned: boolean}} Opened */
 
-const STORES = ["summaries", "contents"];
+const STORES = ["summaries", "contents", "meta"];
 /** Exists once a session has been saved. choice.js and first.js can't wait for the database. */
 const HAS_SESSIONS_KEY = "etcdscope.has-sessions";
-/** Changes with each *Next student*. */
+/** Changes with each *Next student*, in `localStorage` and in the database. A busy tab sees the former late. */
 const TURN_KEY = "etcdscope.turn";
 /** A browser may abort the transactions of a page that unloads, so that page also leaves its changes here. */
 const HANDOVER_PREFIX = "etcdscope.unsaved.";
@@ -58,6 +58,9 @@ export class SessionStore {
   #opened = [];
   #channel = new BroadcastChannel("etcdscope.sessions");
   #turn = attempt(() => localStorage.getItem(TURN_KEY));
+  /** The database's turn when this page first connected. @type {string | undefined} */
+  #databaseTurn;
+  #isLeaving = false;
   #isUnloading = false;
   #tabKey;
 
@@ -83,7 +86,10 @@ export class SessionStore {
       upgrade: (database) => STORES.forEach((name) => database.createObjectStore(name)),
       blocking: () => this.#disconnect(),
       terminated: () => this.#disconnect(),
-    }).then((database) => (this.#database = database));
+    }).then(async (database) => {
+      this.#databaseTurn ??= (await database.get("meta", TURN_KEY)) ?? "";
+      return (this.#database = database);
+    });
     return this.#connecting;
   }
 
@@ -183,10 +189,17 @@ export class SessionStore {
       const change = this.#unsaved.get(id);
       if (!change) return;
       const transaction = database.transaction(STORES, "readwrite");
-      transaction.done.catch(() => {}); // A request may throw before this is awaited.
+      transaction.done.catch(() => {}); // These promises may be rejected before they are awaited.
+      const turn = this.#isUnloading ? undefined : transaction.objectStore("meta").get(TURN_KEY);
+      turn?.catch(() => {});
       const requests = apply(transaction, id, change);
+      for (const request of requests) request.catch(() => {});
+      if (turn && ((await turn) ?? "") !== this.#databaseTurn) {
+        transaction.abort();
+        return this.#leave();
+      }
       transaction.commit();
-      await Promise.all([...requests, transaction.done]);
+      await transaction.done;
       if (this.#unsaved.get(id) === change) this.#unsaved.delete(id);
       this.#failed.delete(id);
       this.#channel.postMessage({ id, summary: change.summary });
@@ -221,10 +234,12 @@ export class SessionStore {
     }
   }
 
-  hasTurnEnded = () => this.#turn !== (attempt(() => localStorage.getItem(TURN_KEY)) ?? this.#turn);
+  hasTurnEnded = () => this.#isLeaving || this.#turn !== (attempt(() => localStorage.getItem(TURN_KEY)) ?? this.#turn);
 
   /** Another tab has cleared the student's work, which this one still shows. Its URL may contain some too. */
   #leave() {
+    if (this.#isLeaving) return;
+    this.#isLeaving = true;
     this.setTab();
     location.replace(window === parent ? location.pathname : location.href.split("#")[0]);
   }
@@ -234,11 +249,14 @@ export class SessionStore {
     const keys = attempt(() => Object.keys(localStorage)) ?? [];
     for (const key of keys.filter((key) => key.startsWith(HANDOVER_PREFIX) || key === HAS_SESSIONS_KEY))
       localStorage.removeItem(key);
-    attempt(() => localStorage.setItem(TURN_KEY, String(Math.random())));
+    const turn = String(Math.random());
+    attempt(() => localStorage.setItem(TURN_KEY, turn));
+    this.#isLeaving = true;
     this.#unsaved.clear();
     this.setTab();
     // Without a database, nothing was stored.
     const transaction = (await this.#connect().catch(() => undefined))?.transaction(STORES, "readwrite");
-    await Promise.all([...STORES.map((name) => transaction?.objectStore(name).clear()), transaction?.done]);
+    const requests = STORES.map((name) => transaction?.objectStore(name).clear());
+    await Promise.all([...requests, transaction?.objectStore("meta").put(turn, TURN_KEY), transaction?.done]);
   }
 }
