@@ -36,7 +36,7 @@ fn no_cleanup_is_offered_under_the_corrupt_alarm() {
     let mut builder = DatabaseBuilder::default();
     builder.put_repeatedly("a", 5_000);
     let report = |kinds| run_db(&builder.build_with(alarms(kinds)), "").out;
-    assert!(report(&[NOSPACE]).contains("\netcdctl alarm disarm\n"));
+    assert!(report(&[NOSPACE]).contains(" etcdctl alarm disarm;;"));
     let corrupt = report(&[NOSPACE, CORRUPT]);
     assert!(
         !corrupt.contains("etcdctl compaction") && corrupt.contains("before any cleanup"),

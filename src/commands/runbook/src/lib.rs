@@ -27,7 +27,8 @@
 //! * **Its checks**: on 3.5.0 to 3.5.5, a crash during defragmentation can make the member
 //!   inconsistent (etcd pull request 14730). Before 3.4.38, 3.5.23 and 3.6.5, so can a snapshot that
 //!   arrives meanwhile. On any release, a lagging member leaves the cluster without a spare. The
-//!   committed index is read once, so that a busy cluster can pass.
+//!   committed index is read once, so that a busy cluster can pass. The check also precedes
+//!   `compaction 0`, which would wait ten minutes for a member that is cut off.
 //! * **Its password**: etcdctl would read it from standard input, which is the script. The script
 //!   therefore asks once, at the terminal.
 //! * **`ctl`**: the new bash lacks the operator's aliases and functions, so its etcdctl could reach
