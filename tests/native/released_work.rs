@@ -16,7 +16,7 @@ use proof::validator;
 use serde_json::Value;
 use session::{Navigation, Seek, Session, script::Script};
 
-use crate::editions::read_script;
+use crate::{editions::read_script, tier::by_tier};
 
 fn file_names(directory: impl AsRef<Path>) -> BTreeSet<String> {
     let entries = fs::read_dir(directory).expect("the directory exists");
@@ -144,9 +144,11 @@ fn lessons_in_released_links_can_be_finished() {
 }
 
 /// Not every release could save `grades.csv`. For the others, this checks that every file counts.
+/// Rerunning the experiments is slow, so the default tier takes one release.
 #[test]
 fn released_homework_and_sheets_get_the_same_grades() {
-    for details in saved("details.csv") {
+    let releases = saved("details.csv").into_iter().rev();
+    for details in releases.take(by_tier(1, usize::MAX)) {
         let mut command = Command::new(env!("CARGO_BIN_EXE_etcdscope"));
         command.args(["sheet", "--grades"]).args(details.parent());
         let output = command.output().expect("the binary starts");
