@@ -58,6 +58,7 @@ mod puzzles;
 mod raft_rules;
 mod random_input;
 mod recaps;
+mod reclaim_space;
 mod redis;
 mod release_differences;
 mod request_trace;
