@@ -82,6 +82,25 @@ async function mixedClass(browser, base) {
   await teacher.leave();
 }
 
+/** That release kept one session for the whole attempt, and its browser has none of it open. */
+async function begunInFirstRelease(browser, base) {
+  const prepare = (page) =>
+    page.addInitScript(
+      (script) => {
+        localStorage["etcdscope.homework.core-keys"] ??= "1 1:0:1";
+        localStorage["etcdscope.homework.core-keys.session"] ??= script;
+      },
+      scriptOf(read("data/homework/206b9e22/core-keys.homework")),
+    );
+  const student = await Student.open(browser, base, { query: "&homework=core-keys", prepare });
+  await student.byTestId("task-solved").waitFor();
+  await student.page.getByRole("button", { name: /^Step 1:/ }).click();
+  await student.atStep(1);
+  await student.page.locator("[data-act=hand-in]").click();
+  await student.page.getByText("Steps done: 4 of 4. Questions answered: 1 of 2. Tasks solved: 1 of 1.").waitFor();
+  await student.leave();
+}
+
 async function ddMatchesNativeBuild(browser, base) {
   const user = await Student.open(browser, base, { query: "&mode=workbench" });
   await user.page.evaluate((script) => window.etcdscope.open(script), read("scripts/released/dd.txt"));
@@ -93,5 +112,6 @@ export const visits = [
   ["editions: a saved session keeps its edition, and offers the new one", savedSession],
   ["editions: finishing an edition with fewer steps completes the lesson", finishedEarlierEdition],
   ["editions: homework of two editions is graded separately", mixedClass, { full: true }],
+  ["editions: homework that was begun in the first release still counts", begunInFirstRelease, { full: true }],
   ["editions: a session that runs dd has the same hash as natively", ddMatchesNativeBuild, { replay: true }],
 ];
