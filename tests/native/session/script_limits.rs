@@ -57,3 +57,19 @@ fn lesson_at_the_branch_limit_refuses_to_go_back_and_drops_no_branch() {
     );
     assert_eq!(session.script(), before);
 }
+
+#[test]
+fn ended_recording_keeps_all_branches_and_can_be_shared_without_the_others() {
+    let mut session = ready_session();
+    let start = session.position();
+    run(&mut session, "put rewound 1");
+    assert_eq!(session.seek(etcdscope::session::Seek::At(start)), Ok(()));
+    fork(&mut session, "second");
+    run(&mut session, "put recorded 1");
+    session.discard_history();
+    run(&mut session, "put later 1");
+    let keys = |script: String| ["rewound", "recorded", "later"].map(|key| script.contains(key));
+    assert_eq!(keys(session.script()), [true, true, false]);
+    let shared = session.without_other_branches();
+    assert_eq!(keys(shared.script()), [false, true, false]);
+}

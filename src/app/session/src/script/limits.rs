@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use super::{INPUTS_MAX, MAX_FILE_BYTES, TIME_MAX, token::max_quoted_len};
+use super::{INPUTS_MAX, MAX_FILE_BYTES, Record, TIME_MAX, token::max_quoted_len};
 use crate::{
     Command, ExternalAction, Input, Refusal, Session,
     time::{Branch, COMMITS_MAX},
@@ -136,7 +136,13 @@ impl Session {
     pub(crate) fn end_recording(&mut self) {
         self.runs_past_limits = true;
         if !self.has_recording_ended() {
-            self.ended_recording = self.record().map(Arc::new);
+            let alone = (self.branches.len() > 1).then(|| self.without_other_branches());
+            let current_branch = alone.and_then(|alone| alone.record()).map(Arc::new);
+            let record = self.record().map(|record| Record {
+                current_branch,
+                ..record
+            });
+            self.ended_recording = record.map(Arc::new);
         }
     }
 

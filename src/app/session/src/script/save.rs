@@ -1,5 +1,7 @@
 //! Converts a session into a script.
 
+use std::sync::Arc;
+
 use super::{
     BranchPosition, Dialect, EDITION, Fork, Playhead, RecordedHash, Script, ScriptBranch,
     ScriptInput, ScriptTime, Style, TIME_MAX,
@@ -13,6 +15,8 @@ pub(crate) struct Record {
     pub(super) script: Script,
     /// For each of [`Script::inputs`], whether it was typed at a hidden prompt.
     pub(super) is_hidden: Vec<bool>,
+    /// The record of the current branch alone, if the recording has ended and has other branches.
+    pub(crate) current_branch: Option<Arc<Self>>,
 }
 
 impl Session {
@@ -34,6 +38,7 @@ impl Session {
         Some(Record {
             script: self.script_of_all_branches()?,
             is_hidden: own_entries.map(|entry| entry.is_hidden).collect(),
+            current_branch: None,
         })
     }
 

@@ -50,6 +50,10 @@ const REWORDED: &[(&str, &str)] = &[
         "drop this share of whole messages from A to B, which a real network does not",
         "drop this percentage of messages from A to B",
     ),
+    (
+        "list them, and sim branch delete NAME to delete one",
+        "list them, and use an existing one",
+    ),
 ];
 
 /// Converts a message to its released wording. Returns `None` if it was never reworded.

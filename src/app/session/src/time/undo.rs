@@ -98,7 +98,8 @@ impl Session {
             reports: self.reports.clone(),
             undone: Vec::new(),
             runs_past_limits: self.runs_past_limits,
-            ended_recording: self.ended_recording.clone(),
+            ended_recording: (self.ended_recording.as_ref())
+                .map(|record| Arc::clone(record.current_branch.as_ref().unwrap_or(record))),
         }
     }
 }
