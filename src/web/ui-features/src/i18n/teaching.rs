@@ -53,6 +53,9 @@ ui_base::texts! {
     no_assignment_link: &'static str =
         "Couldn't create a link. Either the lesson is too long, or this copy of the app has no public URL.",
         "无法生成链接：课程太长，或者这个应用没有公开的网址。";
+    no_link_on_slide: &'static str =
+        "This exercise has no homework link. Open it in the editor, and choose “Assign as homework” to see why.",
+        "这份练习无法生成作业链接。请在编辑器里打开它，点“布置为作业”查看原因。";
     lesson_revised: &'static str = "This lesson has been revised.", "这一课已修订。";
     lesson_merged: &'static str = "This lesson is now part of another.", "本课已并入另一节课。";
     open_merged_lesson: &'static str = "Open it", "打开那一课";

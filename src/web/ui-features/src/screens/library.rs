@@ -39,11 +39,18 @@ pub(super) fn cached(version: &LessonVersion) -> Option<Rc<Lesson>> {
     CACHE.with_borrow_mut(|cache| cache.get(version))
 }
 
-/// Returns a lesson, and fetches it first if necessary.
+/// Returns a lesson with the programs and the snapshot that its sessions need, and fetches those first if
+/// necessary.
 pub(super) async fn load(version: &LessonVersion) -> Option<Rc<Lesson>> {
-    let known = cached(version);
-    let (None, LessonSource::Course(name)) = (&known, &version.source) else {
-        return known;
+    let name = match (cached(version), &version.source) {
+        (None, LessonSource::Course(name)) => name,
+        (Some(known), LessonSource::Own(text)) => {
+            let mut lesson = Lesson::clone(&known);
+            fetch_lesson_resources(&mut lesson).await.then_some(())?;
+            CACHE.with_borrow_mut(|cache| cache.custom = Some((text.clone(), Rc::new(lesson))));
+            return cached(version);
+        }
+        (known, _) => return known,
     };
     let lesson = fetch_lesson(name, version.edition).await?;
     CACHE.with_borrow_mut(|cache| cache.insert(lesson));
@@ -115,7 +122,8 @@ pub(super) async fn fetch_lesson_resources(lesson: &mut Lesson) -> bool {
         }
         lesson.supply_programs(go::sample_programs());
     }
-    let Some(database) = &mut lesson.database else {
+    let Some(database) = (lesson.database.as_mut()).filter(|database| database.bytes.is_empty())
+    else {
         return true;
     };
     let bytes = assets::fetch_lesson_database(&database.file).await;

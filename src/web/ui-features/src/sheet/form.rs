@@ -78,7 +78,10 @@ impl SheetForm {
         };
         Self {
             name: saved.name,
-            student_id: saved.student_id,
+            student_id: match saved.student_id.is_empty() {
+                true => Key::StudentId.text(),
+                false => saved.student_id,
+            },
             release: saved.release.unwrap_or_else(|| FIRST_RELEASE.to_owned()),
             predicted: saved.predicted.iter().map(u64::to_string).collect(),
             explanation: saved.explanation,

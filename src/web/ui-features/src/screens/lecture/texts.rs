@@ -104,13 +104,16 @@ impl Texts {
             Content::Own(..) if own_item(content).is_none() => {
                 format!("\n{}", words.lecture().missing_help)
             }
-            Content::Own(OwnPart::Assignment, _) => {
-                format!(
+            Content::Own(OwnPart::Assignment, _) => match self.exercise(content) {
+                Some((.., link)) if link.is_empty() => {
+                    format!("\n{}", words.teaching().no_link_on_slide)
+                }
+                exercise => format!(
                     "\n{}\n{}",
                     words.lecture().scan_homework,
-                    self.exercise(content).map_or("", |(.., link)| link)
-                )
-            }
+                    exercise.map_or("", |(.., link)| link)
+                ),
+            },
             _ => String::new(),
         }
     }

@@ -1,7 +1,7 @@
 //! Opens a student's homework, and keeps its record in step with the session.
 
 use super::{
-    opening::{load_with_resources, open_player, open_saved_sessions},
+    opening::{load_linked, open_player, open_saved_sessions},
     sessions::{self, Pass},
 };
 use crate::{
@@ -26,7 +26,7 @@ pub(in crate::screens) async fn prepare_homework(host: &Host) -> Prepared {
         .await
         .ok_or_else(broken_link)?;
     let version = LessonVersion::for_homework(source, id);
-    let lesson = load_with_resources(&version, broken_link).await?;
+    let lesson = load_linked(&version, broken_link).await?;
     let answers = Answers::begin(&version, id);
     if hides_answers {
         answers.hide_right_answers();

@@ -196,8 +196,8 @@ impl LessonController {
             let (host, version, step) = (host.clone(), version.clone(), progress.current_step);
             // The host is notifying its subscribers, so the session can't be switched yet.
             spawn_local(async move {
-                let lesson = opening::load_with_resources(&version, String::new).await;
-                if let (Ok(lesson), true) = (lesson, host.session_id() == session_id) {
+                let lesson = library::load(&version).await;
+                if let Some(lesson) = lesson.filter(|_| host.session_id() == session_id) {
                     homework::refuse_last_command(&host, &lesson, &version, step);
                 }
             });

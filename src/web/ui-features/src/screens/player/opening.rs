@@ -13,12 +13,12 @@ use crate::{
     presentation,
     screens::{
         lecture,
-        library::{self, fetch_lesson_resources, precompile_programs},
+        library::{self, precompile_programs},
         navigation::{self, Origin, Prepared, load_failed, switch_session, words},
         saved_progress::SavedProgress,
     },
 };
-use lesson::{Lesson, is_in_course, parse};
+use lesson::{Lesson, is_in_course};
 use session::play::{self, LessonSource};
 use ui_base::platform::{
     browser,
@@ -47,20 +47,15 @@ pub(super) async fn open_saved_sessions(host: &Host, source: &LessonSource, orig
     persistence::open_activity(host, activity).await;
 }
 
-/// Returns a lesson with the programs and the snapshot that a new session needs. `invalid` returns the error
-/// for a custom lesson that doesn't parse.
-pub(super) async fn load_with_resources(
+/// Loads the lesson that a link names. `invalid` returns the error for a custom lesson that doesn't parse.
+pub(super) async fn load_linked(
     version: &LessonVersion,
     invalid: impl Fn() -> String,
 ) -> Result<Rc<Lesson>, String> {
-    let LessonSource::Own(text) = &version.source else {
-        return library::load(version).await.ok_or_else(load_failed);
-    };
-    let mut lesson = parse("lesson", text).map_err(|_| invalid())?;
-    match fetch_lesson_resources(&mut lesson).await {
-        true => Ok(Rc::new(lesson)),
-        false => Err(load_failed()),
+    if matches!(version.source, LessonSource::Own(_)) && library::cached(version).is_none() {
+        return Err(invalid());
     }
+    library::load(version).await.ok_or_else(load_failed)
 }
 
 pub(super) fn open_player(host: &Host) {
@@ -162,7 +157,7 @@ pub(in crate::screens) async fn prepare_linked_lesson(host: &Host) -> Prepared {
     };
     let text = text.map_err(|()| broken_link())?;
     let version = LessonVersion::current(LessonSource::Own(text.clone()));
-    let lesson = load_with_resources(&version, broken_link).await?;
+    let lesson = load_linked(&version, broken_link).await?;
     let new_session = play::open_custom_at_step(&lesson, &text, 0).map_err(|_| broken_link())?;
     open_saved_sessions(host, &version.source, SessionOrigin::Own).await;
     let source = Some(LessonSource::Own(text));
