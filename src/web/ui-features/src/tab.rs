@@ -112,6 +112,17 @@ pub fn has_typed_on_first_screen(host: &Host) -> bool {
     host.panel_state(TAB_STATE_KEY) == FIRST_SCREEN && host.input_count() > 0
 }
 
+/// Makes a playground session show its cluster, if the user left it at a page such as *My work*.
+pub(crate) fn leave_list_of_lessons(host: &Host) {
+    let is_playground = !host.read(is_lesson_session) && !host.has_started_stages();
+    if is_playground
+        && host.origin() != SessionOrigin::Sheet
+        && Tab::of_session(host) == Tab::Lessons
+    {
+        host.set_panel_state(TAB_STATE_KEY, Tab::Playground.as_str().to_owned());
+    }
+}
+
 /// Whether these are the drafts of a session on which the tour runs.
 pub(crate) fn is_on_tour(drafts: &Drafts) -> bool {
     !read_state(drafts, ui_host::host::STAGE_KEY).is_empty()

@@ -80,7 +80,9 @@ fn restore_at_startup(host: &Host) {
     );
     let suits_url = |saved: &str| here.url_settings.is_empty() || here.url_settings == saved;
     let first = opened.first().map(|first| first.summary.clone());
-    let (mut offered, mut others, crashed) = (String::new(), 0, Key::CrashFlag.get().is_some());
+    let (mut offered, crashed) = (String::new(), Key::CrashFlag.get().is_some());
+    let is_returning =
+        tab.is_none() && matches!(route.screen(), Screen::Start | Screen::Playground);
     let shows_first = match (&tab, first) {
         (_, Some(first)) if crashed => {
             offered = first.id;
@@ -97,12 +99,7 @@ fn restore_at_startup(host: &Host) {
             offered.clone_from(&tab.offered);
             first.is_some_and(|first| tab.sessions.first() == Some(&first.id))
         }
-        (None, Some(first)) => {
-            if matches!(route.screen(), Screen::Start | Screen::Playground) {
-                others = sessions::work().len().saturating_sub(1);
-            }
-            suits_url(&first.url_settings) && !route.has_session()
-        }
+        (None, Some(first)) => suits_url(&first.url_settings) && !route.has_session(),
         (None, None) => false,
     };
     remove_untouched_sessions(tab.as_ref());
@@ -110,7 +107,7 @@ fn restore_at_startup(host: &Host) {
     if !opened.is_empty() {
         let mode = RestoreMode::Startup {
             shows_first,
-            others,
+            is_returning,
         };
         restore::start(host, opened, mode);
     }

@@ -45,8 +45,11 @@ thread_local! {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum RestoreMode {
-    /// The tab's sessions. `others` is the number of further ones to mention.
-    Startup { shows_first: bool, others: usize },
+    /// The tab's sessions. `is_returning` is set in a new tab whose URL names no other screen.
+    Startup {
+        shows_first: bool,
+        is_returning: bool,
+    },
     /// One session that the user has chosen.
     Requested,
     /// Like `Requested`, but replays the script only up to its first invalid line, as a copy.
@@ -297,12 +300,12 @@ impl Restorer {
 
     fn finish(mut self, before_first_render: bool) {
         let host = &self.host;
-        let (is_requested, is_wanted, others) = match self.mode {
+        let (is_requested, is_wanted, is_returning) = match self.mode {
             RestoreMode::Startup {
                 shows_first,
-                others,
-            } => (false, shows_first, others),
-            RestoreMode::Requested | RestoreMode::RequestedUpToError => (true, true, 0),
+                is_returning,
+            } => (false, shows_first, is_returning),
+            RestoreMode::Requested | RestoreMode::RequestedUpToError => (true, true, false),
         };
         let (mut shown, mut status) = (None, self.earlier_status);
         match self.first {
@@ -323,6 +326,11 @@ impl Restorer {
         host.add_restored_sessions(self.others);
         if let Some((first, outcome)) = shown {
             host.show_restored_session(first, before_first_render);
+            let mut others = 0;
+            if is_returning {
+                crate::tab::leave_list_of_lessons(host);
+                others = sessions::work().len().saturating_sub(1);
+            }
             if status == RestoreStatus::Idle || outcome != ReplayOutcome::Identical {
                 status = RestoreStatus::Restored {
                     session_id: host.session_id(),

@@ -20,7 +20,7 @@ const HANDOVER_PREFIX = "etcdscope.unsaved.";
 /** After a reload, the previous page may hold its locks for a moment. */
 const RELOAD_LOCK_WAIT_MS = 500;
 /** If the database doesn't respond, the app starts without it. */
-const STARTUP_TIMEOUT_MS = 5000;
+const STARTUP_TIMEOUT_MS = 15_000;
 
 /** @param {string | undefined} query @param {string} name */
 const field = (query, name) => new URLSearchParams(query).get(name);
@@ -56,7 +56,7 @@ export class SessionStore {
   #failed = new Set();
   /** @type {Opened[]} */
   #opened = [];
-  #channel = new BroadcastChannel("etcdscope.sessions");
+  #channel = attempt(() => new BroadcastChannel("etcdscope.sessions"));
   #turn = attempt(() => localStorage.getItem(TURN_KEY));
   /** The database's turn when this page first connected. @type {string | undefined} */
   #databaseTurn;
@@ -67,7 +67,9 @@ export class SessionStore {
   /** @param {string} tabKey Where `sessionStorage` has the list of this tab's or iframe's open sessions. */
   constructor(tabKey) {
     this.#tabKey = tabKey;
-    this.#channel.onmessage = ({ data: { id, summary } }) => this.#unsaved.has(id) || this.#list(id, summary);
+    this.#channel?.addEventListener("message", ({ data: { id, summary } }) => {
+      if (!this.#unsaved.has(id)) this.#list(id, summary);
+    });
     addEventListener("pagehide", () => {
       this.#isUnloading = true;
       this.#unsaved.forEach((change, id) => this.#handOver(id, change));
@@ -81,7 +83,7 @@ export class SessionStore {
     });
   }
 
-  #connect() {
+  async #connect() {
     this.#connecting ??= openDB("etcdscope", 1, {
       upgrade: (database) => STORES.forEach((name) => database.createObjectStore(name)),
       blocking: () => this.#disconnect(),
@@ -90,6 +92,7 @@ export class SessionStore {
       this.#databaseTurn ??= (await database.get("meta", TURN_KEY)) ?? "";
       return (this.#database = database);
     });
+    this.#connecting.catch(() => this.#disconnect());
     return this.#connecting;
   }
 
@@ -202,7 +205,7 @@ export class SessionStore {
       await transaction.done;
       if (this.#unsaved.get(id) === change) this.#unsaved.delete(id);
       this.#failed.delete(id);
-      this.#channel.postMessage({ id, summary: change.summary });
+      this.#channel?.postMessage({ id, summary: change.summary });
     } catch {
       this.#failed.add(id);
     }
@@ -216,8 +219,9 @@ export class SessionStore {
 
   /** Stores what unloading pages have left, unless the database has it already. */
   async #recover() {
-    for (const [key, text] of attempt(() => Object.entries(localStorage)) ?? []) {
-      if (!key.startsWith(HANDOVER_PREFIX)) continue;
+    for (const key of attempt(() => Object.keys(localStorage)) ?? []) {
+      const text = key.startsWith(HANDOVER_PREFIX) && localStorage.getItem(key);
+      if (!text) continue;
       const [id, end] = [key.slice(HANDOVER_PREFIX.length), text.indexOf("\n")];
       const change = { summary: text.slice(0, end), contents: text.slice(end + 1) };
       try {
