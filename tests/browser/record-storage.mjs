@@ -6,7 +6,8 @@
 import { serve } from "../../scripts/server.mjs";
 import { launch } from "./browser.mjs";
 import { Learner } from "./learn.mjs";
-import { clusterOf, localStorageOf, run, tabOf } from "./recordings.mjs";
+import { savedToDatabase } from "./my-work.mjs";
+import { clusterOf, run, storageOf, tabOf } from "./recordings.mjs";
 import { Visitor } from "./visitor.mjs";
 
 const [dist, scenario] = process.argv.slice(2);
@@ -18,6 +19,7 @@ async function lesson() {
   const user = await Visitor.open(browser, server.url, { mode: "workbench" });
   const { page } = user;
   await user.exec("etcdctl put my/own 1; etcdctl lease grant 600; sim kill infra3");
+  await savedToDatabase(page, "my/own");
   await page.goto(`${server.url}?lang=en&lesson=quorum`);
   await user.finishStep();
   await user.exec("echo mine > note");
@@ -25,8 +27,9 @@ async function lesson() {
     hash: window.etcdscope.hash(),
     fragment: new URL(await window.etcdscope.link()).hash,
   }));
+  await savedToDatabase(page, "echo mine");
   await page.goto(`${server.url}icon.png`);
-  return { ...shown, local: await localStorageOf(page), session: (await tabOf(page)).session };
+  return { ...shown, ...(await storageOf(page)), session: (await tabOf(page)).session };
 }
 
 /** Tabs that are open, closed, left for another page and crashed. Each session has its name in the key `session`. */
@@ -41,7 +44,7 @@ async function tabs() {
     const lease = "$(etcdctl lease grant 86400 | cut -d' ' -f2)";
     await run(user, `${first}; etcdctl put session ${name}; etcdctl put 租约 "a b" --lease=${lease}`);
     if (draft) await user.prompt().fill(draft);
-    await user.page.waitForFunction((text) => Object.values(sessionStorage).join().includes(text), draft ?? name);
+    await savedToDatabase(user.page, draft ?? `session ${name};`);
     sessions.push({ name, draft, cluster: await clusterOf(user.page) });
   };
 
@@ -99,16 +102,8 @@ async function tabs() {
   await work(crashed, "crashed");
 
   // A tab that is closed or has crashed loses its sessionStorage.
-  const local = await localStorageOf(crashed.page);
   const open = await Promise.all([first, linked, resized, left].map(({ page }) => tabOf(page)));
-  const items = [local, ...open.map(({ session }) => session)].flatMap(Object.entries);
-  for (const session of sessions) {
-    const holders = items.filter(
-      ([key, text]) => !key.endsWith("history") && text.includes(`session ${session.name};`),
-    );
-    session.storedIn = holders.map(([key]) => key);
-  }
-  return { sessions, local, tabs: open };
+  return { sessions, ...(await storageOf(crashed.page)), tabs: open };
 }
 
 console.log(JSON.stringify(await { lesson, tabs }[scenario](), null, 2));

@@ -1,5 +1,7 @@
 // Describes what a build shows and stores. The recorders use it on a release, and the tests on today's build.
 
+import { readFileSync } from "node:fs";
+
 /** The default tier opens this release's recordings, and the full tier those of every release. */
 export const LATEST_RELEASE = "f0e717eb";
 
@@ -33,7 +35,18 @@ export async function outcomeOf(page) {
 export const tabOf = (page) =>
   page.evaluate(() => ({ url: location.search + location.hash, session: { ...sessionStorage } }));
 
-export const localStorageOf = (page) => page.evaluate(() => Object.fromEntries(Object.entries(localStorage).sort()));
+/** Returns what all tabs share. Releases up to f0e717eb have no `indexedDB`. */
+export async function storageOf(page) {
+  const [{ localStorage, indexedDB }] = (await page.context().storageState({ indexedDB: true })).origins;
+  return { local: Object.fromEntries(localStorage.map(({ name, value }) => [name, value]).sort()), indexedDB };
+}
+
+/** Clicks a button, and returns the text of the file that it downloads. */
+export async function downloadBy(page, button) {
+  const pending = page.waitForEvent("download");
+  await button.click();
+  return readFileSync(await (await pending).path(), "utf8");
+}
 
 let lineCount = 0;
 
@@ -63,19 +76,24 @@ export async function lectureOf(page) {
   );
 }
 
-/** Returns the kind and title of each item in *My work*. */
+/** Returns the kind and title of each item in *My work*, except for sessions. */
 export async function workOf(page) {
   await page.getByTestId("work-draft").waitFor();
   return page
-    .locator("[data-testid^=work-] .text-label")
+    .locator("[data-testid^=work-]:not([data-testid=work-session]) .text-label")
     .evaluateAll((titles) =>
       titles.map((title) => `${title.closest("section").dataset.testid.slice(5)} ${title.textContent}`).sort(),
     );
 }
 
 /** Puts recorded items into a tab's storage, on a page of the site that does not start the app. */
-export async function fillStorage(page, { local, session }) {
-  await page.goto("icon.png");
+export async function fillStorage(page, { local, indexedDB, session }) {
+  await page.route("**/blank", (route) => route.fulfill({ contentType: "text/html", body: "" }), { times: 1 });
+  await page.goto("blank");
+  if (indexedDB) {
+    const origins = [{ origin: new URL(page.url()).origin, localStorage: [], indexedDB }];
+    await page.context().setStorageState({ cookies: [], origins });
+  }
   await page.evaluate(
     ([local, session]) => void [Object.assign(localStorage, local), Object.assign(sessionStorage, session)],
     [local, session],

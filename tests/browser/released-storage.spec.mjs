@@ -2,6 +2,7 @@
 
 import { readFileSync, readdirSync } from "node:fs";
 
+import { sessionRows } from "./my-work.mjs";
 import { watchErrors } from "./page-errors.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 import { clusterOf, fillStorage, tierOf } from "./recordings.mjs";
@@ -14,8 +15,8 @@ const oldKeysOf = async (page) =>
 
 for (const file of readdirSync(RECORDINGS).filter((name) => name.endsWith("-tabs.json"))) {
   test(`released storage: each session in ${file} is listed once, and opens whole`, tierOf(file), async ({ page }) => {
-    const { local, tabs, sessions } = JSON.parse(readFileSync(new URL(file, RECORDINGS), "utf8"));
-    await fillStorage(page, { local });
+    const { tabs, sessions, ...shared } = JSON.parse(readFileSync(new URL(file, RECORDINGS), "utf8"));
+    await fillStorage(page, shared);
     for (const { url, session } of tabs) {
       const tab = await page.context().newPage();
       watchErrors(tab);
@@ -26,7 +27,7 @@ for (const file of readdirSync(RECORDINGS).filter((name) => name.endsWith("-tabs
     }
 
     await page.goto("?lang=en&work");
-    const rows = page.getByTestId("work-session").locator("button.list__row");
+    const rows = sessionRows(page);
     await expect(rows).toHaveCount(sessions.length);
     const opened = [];
     for (let index = 0; index < sessions.length; index += 1) {

@@ -5,14 +5,16 @@ import { readFileSync, readdirSync } from "node:fs";
 
 import { watchErrors } from "./page-errors.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
-import { fillStorage, lectureOf, outcomeOf, tierOf, workOf } from "./recordings.mjs";
+import { downloadBy, fillStorage, lectureOf, outcomeOf, tierOf, workOf } from "./recordings.mjs";
 import { download } from "./submissions.mjs";
 
 const RECORDINGS = new URL("../data/saved-work/", import.meta.url);
 
 /** The files that hold expected results, and those that tests/native/released_work.rs opens. */
 const NOT_OPENED_HERE =
-  /^(session|lecture|work)\.outcome$|^(grades|details)\.csv$|\.(homework|sheet)$|^session\.script$/;
+  /^(session|lecture|work)\.outcome$|^(grades|details)\.csv$|\.(homework|sheet|story)$|^session\.script$/;
+
+const upload = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 
 /** Returns one object for each row, with the cells that are not empty. */
 function parseCsv(text) {
@@ -35,6 +37,24 @@ async function expectGradeBook(page, release) {
   expect(rows).toEqual(expect.arrayContaining(details.map((row) => expect.objectContaining(row))));
 }
 
+/** Release 474a7b4b did not store its table, and worded it differently. */
+async function expectSheets(page, release) {
+  const numbersAndTexts = (text) =>
+    parseCsv(text)
+      .filter((row) => Object.keys(row).some((heading) => heading.startsWith("Measured")))
+      .map((row) =>
+        Object.entries(row).filter(([heading]) => /^(Name|Predicted|Measured(?! again)|Explanation)/.test(heading)),
+      );
+  const sheets = release.files.filter((file) => file.endsWith(".sheet"));
+  await page.goto("?lang=en&submissions");
+  await page.getByLabel("Open files…").setInputFiles(sheets.map(release.upload));
+  await expect(page.locator(".class-summary")).toHaveText(
+    `${sheets.length} of ${sheets.length} checked, 0 with problems`,
+  );
+  const table = await download({ page }, "Save every file's details");
+  expect(numbersAndTexts(table)).toEqual(numbersAndTexts(release.read("details.csv")));
+}
+
 async function expectLecture(page, release) {
   await expect.poll(() => lectureOf(page)).toEqual(release.lines("lecture.outcome"));
 }
@@ -53,19 +73,28 @@ async function expectTeachersWork(page, release) {
 }
 
 /** Returns the lines of a submission that the student contributed. */
-const studentsLines = (text) => text.match(/^(name|answer|predicted|measured|explanation) .*|student-id .*|\$ .*/gm);
+const studentsLines = (text) =>
+  text.match(/^(name|answer|predicted|measured|explanation) .*|student-id .*|\$ .*/gm).sort();
 
 /** Checks that a student hands in the same as with the release. It leaves *Hand in* open. */
 async function expectStudentsWork(page, files, student) {
   const [sheet, homework] = [files[`${student}.sheet`], files[`${student}.homework`]];
   if (sheet) {
     await page.goto("?lang=en&sheet=leader");
-    expect(studentsLines(await download({ page }, "Save lab sheet"))).toEqual(studentsLines(sheet));
+    // Today's sheet also has the student ID.
+    const saved = await download({ page }, "Save lab sheet");
+    expect(studentsLines(saved)).toEqual(expect.arrayContaining(studentsLines(sheet)));
   }
   const [, lesson, edition] = /^lesson (.*)(?:\nedition (.*))?/m.exec(homework);
   await page.goto(`?lang=en&mode=learn&homework=${lesson}.${edition ?? 1}`);
   await page.locator("[data-act=hand-in]").click();
   expect(studentsLines(await download({ page }, "Save file"))).toEqual(studentsLines(homework));
+}
+
+/** Returns the work that release f0e717eb kept in the browser under a student's name. */
+async function downloadSetAside(page, student) {
+  await page.locator("#hand-in").getByLabel("Your name").fill(student);
+  return downloadBy(page, page.getByRole("button", { name: "Download earlier answers" }));
 }
 
 /** Checks that a link hands in the same as a file, which the grade book then recognizes as a copy. */
@@ -95,17 +124,15 @@ const CHECKS = {
     await expectTeachersWork(page, release);
   },
   async "students.json"(page, release) {
-    const { local, files } = JSON.parse(release.read("students.json"));
-    await fillStorage(page, { local });
+    const { files, ...storage } = JSON.parse(release.read("students.json"));
+    await fillStorage(page, storage);
     await expectStudentsWork(page, files, "Cy");
     for (const student of ["Ada", "Bob"].filter((student) => files[`${student}.homework`])) {
-      await page.locator("#hand-in").getByLabel("Your name").fill(student);
-      const pending = page.waitForEvent("download");
-      await page.getByRole("button", { name: "Download earlier answers" }).click();
+      const text = files[`${student}.json`] ?? (await downloadSetAside(page, student));
       const atHome = await page.context().browser().newPage();
       watchErrors(atHome);
       await atHome.goto("?lang=en&work");
-      await atHome.getByLabel("Import…").setInputFiles(await (await pending).path());
+      await atHome.getByLabel("Import…").setInputFiles(upload("work.json", text));
       await expect(atHome.locator(".work__change")).toContainText("Imported");
       await expectStudentsWork(atHome, files, student);
       await atHome.close();
@@ -140,13 +167,16 @@ for (const name of readdirSync(RECORDINGS).filter((name) => name !== "record.mjs
   const read = (file) => readFileSync(new URL(file, directory), "utf8");
   const release = {
     read,
+    files,
     has: (file) => files.includes(file),
     lines: (file) => read(file).trimEnd().split("\n"),
     link: (file) => `./${read(file).trimEnd()}`,
-    upload: (file) => ({ name: file, mimeType: "text/plain", buffer: Buffer.from(read(file)) }),
+    upload: (file) => upload(file, read(file)),
   };
   for (const file of files.filter((file) => !NOT_OPENED_HERE.test(file))) {
     if (!CHECKS[file]) throw new Error(`no test opens ${name}/${file}`);
     test(`released work: ${name}/${file} opens whole`, tierOf(name), ({ page }) => CHECKS[file](page, release));
   }
+  if (!release.has("teacher.json"))
+    test(`released work: the sheets of ${name} open whole`, tierOf(name), ({ page }) => expectSheets(page, release));
 }

@@ -3,21 +3,13 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 
-import { LATEST_RELEASE } from "../recordings.mjs";
+import { LATEST_RELEASE, fillStorage } from "../recordings.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const RECORDINGS = new URL("../../data/browser-storage/", import.meta.url);
 
 const opens = (file) => async (browser, base) => {
-  const { hash, fragment, local, session } = JSON.parse(readFileSync(new URL(file, RECORDINGS), "utf8"));
-  const store = (page) =>
-    page.addInitScript(
-      ([local, session]) => {
-        Object.assign(localStorage, local);
-        Object.assign(sessionStorage, session);
-      },
-      [local, session],
-    );
+  const { hash, fragment, ...storage } = JSON.parse(readFileSync(new URL(file, RECORDINGS), "utf8"));
   const assertLesson = async (user) => {
     await user.page.locator("[data-testid=step-1][data-state=done]").waitFor();
     assert.equal(await user.page.evaluate(() => window.etcdscope.hash()), hash);
@@ -28,7 +20,7 @@ const opens = (file) => async (browser, base) => {
   await assertLesson(recipient);
   await recipient.leave();
 
-  const owner = await Visitor.open(browser, base, { mode: "workbench", prepare: store });
+  const owner = await Visitor.open(browser, base, { mode: "workbench", prepare: (page) => fillStorage(page, storage) });
   await assertLesson(owner);
   await owner.button("All lessons").click();
   assert.match(await owner.byTestId("lesson-quorum").textContent(), /1 of 4/);

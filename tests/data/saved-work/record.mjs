@@ -11,7 +11,7 @@ import { serve } from "../../../scripts/server.mjs";
 import { launch } from "../../browser/browser.mjs";
 import { codeEditor } from "../../browser/editor.mjs";
 import { Student } from "../../browser/lessons.mjs";
-import { lectureOf, localStorageOf, outcomeOf, run, workOf } from "../../browser/recordings.mjs";
+import { downloadBy, lectureOf, outcomeOf, run, storageOf, workOf } from "../../browser/recordings.mjs";
 import { addFiles, download } from "../../browser/submissions.mjs";
 
 const [dist, output, ...wanted] = process.argv.slice(2);
@@ -191,6 +191,8 @@ async function homework() {
   saveLink("practice.link", await copy(teacher, "Copy practice link"));
   const assignment = await assign();
   saveLink("assignment.link", assignment);
+  // The link hides the right answers, so grading needs the lesson.
+  save("own-lesson.story", LESSON);
   for (const [file, student, id, choice] of [
     ["own-lesson", "王小明", "007", 0],
     ["own-lesson-2", "Bob", "", 1],
@@ -221,7 +223,7 @@ async function homework() {
   save("event-count.homework", await handIn(user, "Ada"));
 }
 
-/** Ada's and Bob's work is set aside by *Next student*, and Cy is at the computer. */
+/** Ada and Bob have left with the files of *Next student*, and Cy is at the computer. */
 async function students() {
   const user = await open("");
   const files = {};
@@ -239,12 +241,11 @@ async function students() {
     await finishSteps(user, steps, student === "Ada" ? 0 : 1);
     files[`${student}.homework`] = await handIn(user, student, id);
     if (student === "Cy") break;
-    await user.button("Discard my answers…").click();
-    await user.page.getByRole("button", { name: /^Next student/ }).click();
-    await user.atStep(1);
+    files[`${student}.json`] = await downloadBy(user.page, user.button("Next student…"));
+    await Promise.all([user.page.waitForEvent("load"), user.page.locator("[data-act=clear-student]").click()]);
   }
   await user.page.goto(`${server.url}icon.png`);
-  saveJson("students.json", { files, local: await localStorageOf(user.page) });
+  saveJson("students.json", { files, ...(await storageOf(user.page)) });
 }
 
 /** The teacher grades the files above, writes a lesson and a lecture, and exports everything. */
@@ -253,7 +254,7 @@ async function teacher() {
   const { page } = user;
   const names = readdirSync(output).filter((name) => /\.(homework|sheet)$/.test(name));
   const files = Object.fromEntries(names.map((name) => [name, readFileSync(join(output, name), "utf8")]));
-  await addFiles(user, { ...files, "notes.txt": "not a submission" });
+  await addFiles(user, { "own-lesson.story": LESSON, ...files, "notes.txt": "not a submission" });
   await page
     .getByText(`${names.length + 1} of ${names.length + 1} checked`)
     .first()
@@ -291,7 +292,7 @@ async function teacher() {
   saveLines("work.outcome", await workOf(page));
   save("work.json", await download(user, "Export everything"));
   await page.goto(`${server.url}icon.png`);
-  saveJson("teacher.json", { local: await localStorageOf(page) });
+  saveJson("teacher.json", await storageOf(page));
 }
 
 for (const part of [session, progress, sheets, homework, students, teacher]) {
