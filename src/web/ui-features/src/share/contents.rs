@@ -62,7 +62,7 @@ pub(super) fn describe_session(
     };
     let requests = script.inputs().filter(is_request).count();
     let left = shared.hidden_passwords();
-    let kept = hidden.iter().filter(|it| left.contains(it)).count();
+    let kept = hidden.iter().filter(|text| left.contains(text)).count();
     lines.extend((later > 0).then(|| (strings.has_later_commands)(later)));
     lines.extend((requests > 0).then(|| (strings.has_requests)(requests)));
     lines.extend((kept < hidden.len()).then(|| strings.has_stand_ins.to_owned()));

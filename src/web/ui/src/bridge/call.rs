@@ -204,7 +204,7 @@ pub(super) async fn advance_until<T>(host: &Host, mut poll: impl FnMut(bool) -> 
 pub(super) fn define_link_methods(api: &JsValue, host: &Host) {
     define_method(api, "link", host, |host, options, _| {
         let has_all_branches =
-            Reflect::get(&options, &"branches".into()).is_ok_and(|it| it.is_truthy());
+            Reflect::get(&options, &"branches".into()).is_ok_and(|value| value.is_truthy());
         let host = host.clone();
         let link_error = || reply::js_error("could not create a link for this session");
         to_promise(async move {

@@ -136,7 +136,7 @@ impl Controller {
         };
         match action {
             ChallengeAction::Submit => {
-                let result = Submission::make(host).map(|it| it.result.clone());
+                let result = Submission::make(host).map(|made| made.result.clone());
                 let is_solved = result.as_ref().is_some_and(|result| result.solved);
                 self.new_result.replace(result);
                 if is_solved && !has_given_up(task) {
