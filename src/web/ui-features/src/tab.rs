@@ -123,6 +123,13 @@ pub(crate) fn leave_list_of_lessons(host: &Host) {
     }
 }
 
+/// Detaches the tour's player before another session becomes active.
+pub(crate) fn stop_tour(host: &Host) {
+    if host.staged_player().is_some() {
+        Tab::Playground.select(host);
+    }
+}
+
 /// Whether these are the drafts of a session on which the tour runs.
 pub(crate) fn is_on_tour(drafts: &Drafts) -> bool {
     !read_state(drafts, ui_host::host::STAGE_KEY).is_empty()

@@ -10,7 +10,6 @@ use super::Answers;
 use crate::{
     discard_button::DiscardButton,
     i18n::FeatureStrings as _,
-    screens::NextStudent,
     send_buttons::{SendButtons, file_name_for},
 };
 use lesson::Lesson;
@@ -28,6 +27,16 @@ use ui_host::host::{StableHost, links};
 
 pub const DIALOG_ID: &str = "hand-in";
 
+/// Renders *Next student* for the student with this name.
+#[derive(Clone, Copy)]
+pub struct NextStudentSlot(pub fn(&StableHost, &'static Strings, &str) -> Html);
+
+impl PartialEq for NextStudentSlot {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     pub words: &'static Strings,
@@ -35,6 +44,7 @@ pub struct Props {
     /// The lesson as its file has it, without the session's numbers.
     pub lesson: Rc<Lesson>,
     pub answers: Answers,
+    pub next_student: NextStudentSlot,
     /// Restarts the lesson after the answers were discarded.
     pub on_discard: Callback<MouseEvent>,
     /// The student's moves, if the lesson is a puzzle. A puzzle has no session.
@@ -178,7 +188,7 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
             <div class="stack">{ result }</div>
             <DiscardButton label={strings.discard} about={strings.discard_about} confirm={strings.confirm_discard}
                 cancel={strings.keep_answers} {on_confirm} />
-            <NextStudent host={bar.host.clone()} words={bar.words} name={name.clone()} />
+            { (bar.next_student.0)(&bar.host, bar.words, name) }
         </>
     }
 }

@@ -11,7 +11,7 @@ use super::{Answers, answers::ID_SEPARATOR};
 use crate::{
     class,
     puzzle_url::{custom_name, url_with_text},
-    screens, share, share_url,
+    share, share_url,
 };
 use gradebook::AnswerKey;
 use lesson::{
@@ -86,10 +86,9 @@ async fn with_lesson_text(url: String, text: &str) -> Option<String> {
     Some(format!("{url}{LESSON_PREFIX}{fragment}"))
 }
 
-/// Returns the URL that opens the shown homework again. A custom lesson's own URL has lost its text by now.
-pub(crate) async fn route_of_shown_assignment(host: &Host) -> Option<Route> {
-    let is_shown = matches!(screens::current(host), Screen::Homework(_) | Screen::Custom);
-    let answers = Answers::of_session(host).filter(|_| is_shown)?;
+/// Returns the URL that opens the active session's homework again. A custom lesson's own URL has lost its text by now.
+pub(crate) async fn route_of_assignment(host: &Host) -> Option<Route> {
+    let answers = Answers::of_session(host)?;
     let (name, fragment) = match host.read(Session::lesson)? {
         LessonSource::Course(name) => (name, String::new()),
         LessonSource::Own(text) => (

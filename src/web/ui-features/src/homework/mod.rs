@@ -11,10 +11,10 @@ pub mod version;
 pub use answers::{Answers, is_blank_record};
 pub(crate) use assign::AssignButton;
 pub use hand_in::DIALOG_ID as HAND_IN_DIALOG_ID;
-pub use hand_in::HomeworkBar;
+pub use hand_in::{HomeworkBar, NextStudentSlot};
 pub(crate) use link::{
     Assignment, LinkOptions, assignment_in_url, assignment_link, homework_url, lesson_in_fragment,
-    own_lesson_link, route_of_shown_assignment, url_hides_answers, with_assignment_id,
+    own_lesson_link, route_of_assignment, url_hides_answers, with_assignment_id,
 };
 pub(crate) use parts::part_of;
 

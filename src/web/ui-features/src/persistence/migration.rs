@@ -6,7 +6,7 @@
 //! has its UI state, as records with fields.
 
 use super::document::{self, encode_contents, input_lines, script_of};
-use crate::screens::lecture;
+use crate::lecture_items::items_in_lectures;
 use session::script::Playback;
 use ui_base::platform::{
     browser,
@@ -53,7 +53,7 @@ fn old_items() -> impl Iterator<Item = (Key<'static>, String)> {
 fn earlier_clusters() -> Vec<SavedWork> {
     let mut clusters = WorkKind::Cluster.list();
     if !clusters.is_empty() {
-        let used = lecture::items_in_lectures();
+        let used = items_in_lectures();
         clusters.retain(|cluster| !used.contains(cluster) && !browser::is_in_iframe());
     }
     clusters

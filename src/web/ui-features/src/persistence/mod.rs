@@ -9,12 +9,10 @@ mod autosave;
 pub mod database_copy;
 pub mod document;
 mod migration;
-mod notice;
-mod restore;
+pub(crate) mod restore;
 
 pub use autosave::save_now;
 pub(crate) use migration::remove_old_sessions;
-pub use notice::render_restore_notice;
 pub(crate) use restore::{open_activity, open_session, retry_offered_session};
 
 use wasm_bindgen_futures::spawn_local;

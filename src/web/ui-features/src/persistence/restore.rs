@@ -6,7 +6,7 @@ use std::cell::{Cell, RefCell};
 use wasm_bindgen_futures::spawn_local;
 
 use super::document::{Activity, decode_state, script_of};
-use crate::screens;
+use crate::tab::{self, Tab};
 use session::{
     Session,
     script::{Playback, ScriptError},
@@ -15,7 +15,7 @@ use ui_base::{
     assets,
     platform::{
         browser,
-        route::history,
+        route::{Screen, history},
         storage::{
             Key,
             sessions::{self, Opened},
@@ -74,7 +74,7 @@ struct Restorer {
 }
 
 /// Returns the ID of the session that the notice offers, or an empty string.
-pub(super) fn offered_id(host: &Host) -> String {
+pub(crate) fn offered_id(host: &Host) -> String {
     match host.restore_status() {
         RestoreStatus::Available { .. }
         | RestoreStatus::Damaged { .. }
@@ -94,7 +94,7 @@ pub(super) fn offer(host: &Host, id: String, crashed: bool) {
 }
 
 /// Stops the restore in progress, and offers its session.
-pub(super) fn cancel(host: &Host) {
+pub(crate) fn cancel(host: &Host) {
     offer(host, OFFERED.with_borrow(String::clone), false);
 }
 
@@ -103,20 +103,36 @@ pub(crate) fn retry_offered_session(host: &Host) {
     open_session(host, offered_id(host));
 }
 
-pub(super) fn open_offered_session_up_to_error(host: &Host) {
+pub(crate) fn open_offered_session_up_to_error(host: &Host) {
     request(host, offered_id(host), RestoreMode::RequestedUpToError);
 }
 
 /// Shows a saved session. If another tab has it open, this one continues in a copy.
 pub(crate) fn open_session(host: &Host, id: String) {
-    screens::stop_tour(host);
+    tab::stop_tour(host);
     if host.switch_to_document(&id) {
         if offered_id(host) == id {
             host.set_restore_status(RestoreStatus::Idle);
         }
-        screens::show_active_session(host);
+        show_active_session(host);
     } else {
         request(host, id, RestoreMode::Requested);
+    }
+}
+
+/// Shows the screen that the active session belongs to.
+fn show_active_session(host: &Host) {
+    let activity = host.read(|session| Activity::of(session, &host.drafts()));
+    match activity {
+        Activity::Tour => Tab::Tour,
+        _ if host.read(tab::custom_tour_style_lesson).is_some() => Tab::Tour,
+        Activity::Sheet(_) => Tab::Lessons,
+        _ if host.read(tab::is_lesson_session) => Tab::Lessons,
+        _ => Tab::Playground,
+    }
+    .select(host);
+    if let Activity::Sheet(name) = activity {
+        host.set_page(Some(Screen::Sheet(name)));
     }
 }
 
@@ -125,7 +141,10 @@ fn request(host: &Host, id: String, mode: RestoreMode) {
     spawn_local(async move {
         match sessions::open(&id).await {
             Some(opened) => start(&host, vec![opened], mode),
-            None => screens::report_unreadable_session(&host),
+            None => {
+                OFFERED.set(id);
+                host.set_restore_status(RestoreStatus::Damaged { line: None });
+            }
         }
     });
 }
@@ -328,7 +347,7 @@ impl Restorer {
             host.show_restored_session(first, before_first_render);
             let mut others = 0;
             if is_returning {
-                crate::tab::leave_list_of_lessons(host);
+                tab::leave_list_of_lessons(host);
                 others = sessions::work().len().saturating_sub(1);
             }
             if status == RestoreStatus::Idle || outcome != ReplayOutcome::Identical {
@@ -340,7 +359,7 @@ impl Restorer {
                 };
             }
             if is_requested {
-                screens::show_active_session(host);
+                show_active_session(host);
             }
         }
         host.set_restore_status(status);

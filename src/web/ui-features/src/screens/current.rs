@@ -1,7 +1,7 @@
 //! Says which screen is shown, and keeps the URL in step with it. The answer comes from the host alone, so
 //! the URL never waits for a render.
 
-use super::challenge;
+use super::{challenge, lecture::shared_lecture};
 use crate::{
     homework::{Answers, version::LessonVersion, with_assignment_id},
     share::SharedView,
@@ -56,7 +56,7 @@ pub fn shared_view(host: &Host) -> Option<SharedView> {
         Screen::Lesson { .. } | Screen::Custom | Screen::Challenge(_) => {
             SharedView::Learn(Screen::Start)
         }
-        screen => SharedView::Page(screen),
+        screen => shared_lecture(&screen).unwrap_or(SharedView::Page(screen)),
     })
 }
 

@@ -38,10 +38,7 @@ pub use files::open_file;
 pub use frame::PageTitle;
 use frame::{Context, Frame};
 pub use my_work::archive::render_export_button;
-pub(crate) use my_work::{
-    NextStudent,
-    sessions::{report_unreadable_session, show_active_session, stop_tour},
-};
+pub use my_work::next_student::NEXT_STUDENT;
 pub use navigation::{open, open_url, select_tab};
 pub use pictures::lesson_clients;
 pub use player::detour_note;

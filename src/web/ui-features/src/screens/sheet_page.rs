@@ -27,7 +27,7 @@ pub(super) async fn prepare(host: &Host, name: String) -> Prepared {
     let task = host.read(Session::task);
     if !matches!((sheet, task), (Sheet::Task(kind, _), Some(task)) if task.kind == kind) {
         persistence::open_activity(host, Activity::Sheet(sheet.name())).await;
-        super::stop_tour(host);
+        crate::tab::stop_tour(host);
         if !host.resume_session_with_state(SHEET_STATE_KEY, &sheet.name()) {
             host.switch_session(|_| false, || Some(initial_session::new_session()));
             host.set_origin(SessionOrigin::Sheet);
@@ -49,7 +49,7 @@ pub(super) fn SheetScreen(Props { context, name }: &Props) -> Html {
         Sheet::Task(..) => {
             html! { <challenge::ChallengeInSheet context={context.clone()} {sheet} /> }
         }
-        _ => html! { <Worksheet key={sheet.name()} {sheet} words={context.words} host={context.host.clone()} /> },
+        _ => html! { <Worksheet key={sheet.name()} next_student={super::NEXT_STUDENT} {sheet} words={context.words} host={context.host.clone()} /> },
     });
     let frame = Frame {
         title: context.words.sheet().heading,

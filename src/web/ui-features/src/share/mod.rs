@@ -21,7 +21,7 @@ pub use offline::ID as OFFLINE;
 pub(crate) use offline::OfflineDialog;
 pub use panel::ShareButton;
 pub use report::{ID as REPORT, ReportDialog};
-pub use view::SharedView;
+pub use view::{SharedLecture, SharedView};
 
 /// The length, in characters, at which a session is close to being too long for a link.
 pub(crate) const LINK_WARNING_LENGTH: usize = panel::MAX_LINK_LENGTH / 4 * 3;

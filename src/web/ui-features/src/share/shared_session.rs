@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use super::{contents, view::SharedView};
-use crate::screens::lecture;
 use session::{
     link::fragment,
     script::{Script, Style},
@@ -75,8 +74,8 @@ impl SharedSession {
     /// Returns the link, or `None` if there can be none.
     pub(super) async fn link(&self, host: &Host, question: &str) -> Option<String> {
         let url = self.view.url()?;
-        if let Some(route) = self.view.lecture() {
-            return lecture::link::create(host, &route).await;
+        if let SharedView::Lecture(lecture) = &self.view {
+            return (lecture.create_link)(host.clone(), lecture.route()).await;
         }
         if self.view.is_page() {
             return Some(url);
@@ -108,12 +107,9 @@ impl SharedSession {
 
     /// Returns a sentence for each thing in the link that the screen may not show.
     pub(super) fn contents(&self, words: &'static Strings) -> Vec<String> {
-        if let Some(value) = self
-            .view
-            .lecture()
-            .and_then(|route| route.get(Param::Lecture))
-        {
-            return lecture::link::describe(&value, words);
+        if let SharedView::Lecture(lecture) = &self.view {
+            let value = lecture.route().get(Param::Lecture).unwrap_or_default();
+            return (lecture.describe)(&value, words);
         }
         let script = self.script().filter(|_| !self.view.is_page());
         script.map_or_else(Vec::new, |script| {

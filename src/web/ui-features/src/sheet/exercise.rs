@@ -12,7 +12,7 @@ use super::{
     sheet_title,
     worksheet::{FORM_ID, SheetView, render_submit_foot},
 };
-use crate::{i18n::FeatureStrings as _, screens::NextStudent};
+use crate::{homework::NextStudentSlot, i18n::FeatureStrings as _};
 use session::{
     sheet::{Attempt, Experiment, Outcome, Sheet},
     task::{Task, TaskResult},
@@ -34,6 +34,7 @@ pub(crate) struct Props {
     pub sheet: Sheet,
     pub words: &'static Strings,
     pub host: StableHost,
+    pub next_student: NextStudentSlot,
     /// The challenge whose cluster is currently shown, if any.
     pub task: Option<Task>,
     pub handed: Option<Rc<TaskResult>>,
@@ -155,7 +156,7 @@ pub(crate) fn Exercise(props: &Props) -> Html {
                     <p class="measured">{ summarize_outcome(strings, sheet, outcome) }</p>
                     { view.render_explanation() }
                 }
-                <NextStudent host={props.host.clone()} words={strings} name={form.name.trim().to_owned()} />
+                { (props.next_student.0)(&props.host, strings, form.name.trim()) }
             </div>
             if has_started {
                 { props.foot.clone() }

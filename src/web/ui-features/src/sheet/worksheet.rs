@@ -10,8 +10,8 @@ use super::{
 use crate::{
     discard_button::DiscardButton,
     guide::Foot,
+    homework::NextStudentSlot,
     i18n::FeatureStrings as _,
-    screens::NextStudent,
     send_buttons::{SendButtons, file_name_for},
 };
 use session::sheet::{Attempt, Measure, Outcome, RUNS_PER_EXPERIMENT, Sheet, Submission};
@@ -34,6 +34,7 @@ pub(crate) struct Props {
     pub sheet: Sheet,
     pub words: &'static Strings,
     pub host: StableHost,
+    pub next_student: NextStudentSlot,
 }
 
 /// The form state and UI strings from which the sections of a lab sheet are rendered.
@@ -88,7 +89,7 @@ pub(crate) fn Worksheet(props: &Props) -> Html {
                     { view.render_measurements(outcome) }
                     { view.render_explanation() }
                 }
-                <NextStudent host={props.host.clone()} words={strings} name={form.name.trim().to_owned()} />
+                { (props.next_student.0)(&props.host, strings, form.name.trim()) }
             </div>
             if form.outcome.is_none() { { view.render_run_foot() } }
         </>

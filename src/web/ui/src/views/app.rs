@@ -15,7 +15,9 @@ use ui_base::{
     platform::{announce, browser, route::Mode},
     prefs::Prefs,
 };
-use ui_features::{link_notice::render_link_notice, outside, persistence, screens};
+use ui_features::{
+    link_notice::render_link_notice, outside, restore_notice::render_restore_notice, screens,
+};
 use ui_host::{
     PanelProps,
     follow::use_shared_selection,
@@ -83,7 +85,7 @@ fn render_notices(host: &Host, stable_pane: &PanelProps) -> Html {
             { announce::render_aria_live_regions() }
             { render_link_notice(host, strings) }
             <screens::Openers host={ui_host::host::StableHost(stable_host.clone())} words={strings} is_startup_complete={host.is_startup_complete()} />
-            { persistence::render_restore_notice(host, strings) }
+            { render_restore_notice(host, strings) }
             if host.may_have_external_client_notice() {
                 { render_live(stable_pane, |pane| outside::render_external_clients_notice(&pane.host, pane.words)) }
             }

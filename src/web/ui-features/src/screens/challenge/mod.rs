@@ -156,7 +156,7 @@ pub(super) fn ChallengeInSheet(SheetProps { context, sheet }: &SheetProps) -> Ht
         );
     };
     html! {
-        <Exercise key={sheet.name()} {sheet} words={view.words} host={context.host.clone()}
+        <Exercise key={sheet.name()} next_student={super::NEXT_STUDENT} {sheet} words={view.words} host={context.host.clone()}
             {task} handed={view.attempt.result.as_ref().and(view.controller.new_result.borrow().clone())} {told} {foot} {open} />
     }
 }

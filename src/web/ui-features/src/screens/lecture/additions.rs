@@ -271,7 +271,7 @@ pub(super) fn Additions(props: &Props) -> Html {
             spawn_local(async move {
                 match source.to_part(&host, words).await {
                     Some(part) => on_add.emit(part),
-                    None => crate::screens::report_unreadable_session(&host),
+                    None => host.set_screen_error(Some(words.my_work().cannot_open.to_owned())),
                 }
             });
         })

@@ -7,16 +7,13 @@ use serde_json::Value;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{
-    own_parts::{item_of, with_moved_items},
-    saved,
-    texts::load_exercise,
-};
+use super::{saved, texts::load_exercise};
 use crate::{
     i18n::FeatureStrings as _,
+    lecture_items::{item_of, with_moved_items},
     presentation,
     screens::{my_work::item::Item, navigation::words},
-    share::describe_files,
+    share::{SharedLecture, SharedView, describe_files},
     share_url::public_url,
 };
 use lesson::lecture::{Content, Lecture, LectureError, OwnPart};
@@ -92,7 +89,7 @@ async fn public_contents(host: &Host, part: OwnPart, text: &str) -> Option<Strin
 }
 
 /// Returns the link for the lecture that `route` names, or `None` if it would be too long.
-pub(crate) async fn create(host: &Host, route: &Route) -> Option<String> {
+async fn create(host: &Host, route: &Route) -> Option<String> {
     let url = public_url(route).unwrap_or_else(|| route.url());
     let Some(work) = saved::referenced_item(&route.get(Param::Lecture)?) else {
         return Some(url);
@@ -114,7 +111,7 @@ pub(crate) async fn create(host: &Host, route: &Route) -> Option<String> {
 }
 
 /// Returns a sentence for each thing that the link of this lecture holds. `value` is its URL parameter.
-pub(crate) fn describe(value: &str, words: &'static Strings) -> Vec<String> {
+pub(super) fn describe(value: &str, words: &'static Strings) -> Vec<String> {
     let (Some(_), Ok(lecture)) = (saved::referenced_item(value), saved::open(value)) else {
         return Vec::new();
     };
@@ -136,6 +133,21 @@ pub(crate) fn describe(value: &str, words: &'static Strings) -> Vec<String> {
         });
     }
     lines
+}
+
+/// Returns what *Share* shares on a slide, or on the plan of a saved lecture.
+pub(in crate::screens) fn shared_lecture(screen: &Screen) -> Option<SharedView> {
+    let is_saved = |value| saved::referenced_item(value).is_some_and(|item| item.load().is_some());
+    let plan = match screen {
+        Screen::Slide => None,
+        Screen::Plan(value) if is_saved(value) => Some(value.clone()),
+        _ => return None,
+    };
+    Some(SharedView::Lecture(SharedLecture {
+        plan,
+        create_link: |host, route| Box::pin(async move { create(&host, &route).await }),
+        describe,
+    }))
 }
 
 #[derive(PartialEq, Properties)]

@@ -7,11 +7,10 @@ mod additions;
 mod autolink;
 mod catalog;
 mod demonstration;
-pub(crate) mod link;
+mod link;
 mod markdown;
 mod notes;
 mod opening;
-mod own_parts;
 mod pages;
 mod plan;
 mod saved;
@@ -33,12 +32,9 @@ pub(super) use catalog::{
 };
 pub use demonstration::{is_at_demonstration_start, is_at_end_of_lecture};
 use lesson::lecture::{Content, Lecture, OwnPart};
-pub(super) use link::import_from_url;
+pub(super) use link::{import_from_url, shared_lecture};
 pub(super) use opening::prepare_part;
-pub(crate) use own_parts::items_in_lectures;
-pub(super) use own_parts::{items_in, with_moved_items};
 pub(super) use pages::{PlanScreen, prepare_slide, render_slide};
-pub(crate) use saved::is_saved;
 pub(super) use saved::url_value;
 use session::{Seek, Session};
 pub(super) use texts::title_of;
@@ -128,7 +124,7 @@ impl Place {
     }
 
     fn own_text(&self) -> Option<String> {
-        own_parts::item_of(self.content())?.load()
+        crate::lecture_items::item_of(self.content())?.load()
     }
 
     /// Identifies this part, and the direction in which it was left.

@@ -69,7 +69,7 @@ fn render_step(step: &Step, words: &Strings) -> Html {
 
 /// Returns the commands that prepared a demonstration.
 fn demo_commands(content: &Content) -> Option<String> {
-    let script = Script::parse(&super::own_parts::item_of(content)?.load()?).ok()?;
+    let script = Script::parse(&crate::lecture_items::item_of(content)?.load()?).ok()?;
     let lines = script
         .branches
         .last()?

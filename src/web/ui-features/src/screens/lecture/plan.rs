@@ -11,10 +11,12 @@ use super::{
     catalog::{lecture_route, open_handler},
     link::{self, CopyLinkButton},
     notes::{render_notes, render_slide_body},
-    own_parts, saved,
+    saved,
     texts::{Texts, time_span, use_texts},
 };
-use crate::{i18n::FeatureStrings as _, screens::my_work::item::Item, share::render_contents};
+use crate::{
+    i18n::FeatureStrings as _, lecture_items, screens::my_work::item::Item, share::render_contents,
+};
 use lesson::{
     LessonSummary,
     lecture::{Content, LECTURES, Lecture, MAX_MINUTES, MAX_PARTS, MAX_TEXT_CHARS, OwnPart, Part},
@@ -218,7 +220,7 @@ impl PlanView<'_> {
                         <div class="plan__preview" role="group" tabindex="0" aria-label={format!("{}: {title}", words.editor().preview)}>
                             <b>{ &title }</b>{ render_slide_body(text, words) }
                         </div>
-                    } else if let (Content::Own(OwnPart::Demo, _), Some(item)) = (content, own_parts::item_of(content).and_then(Item::load)) {
+                    } else if let (Content::Own(OwnPart::Demo, _), Some(item)) = (content, lecture_items::item_of(content).and_then(Item::load)) {
                         { self.render_demo_name(item) }
                     } else {
                         <span class="text-label">{ &title }</span>

@@ -17,11 +17,6 @@ pub(super) fn referenced_item(value: &str) -> Option<SavedWork> {
     })
 }
 
-/// Whether a URL parameter names a lecture in this browser's *My work*.
-pub(crate) fn is_saved(value: &str) -> bool {
-    referenced_item(value).is_some_and(|item| item.load().is_some())
-}
-
 /// Returns the text or built-in name of the lecture in a URL parameter.
 pub(super) fn text_of(value: &str) -> Result<String, LectureError> {
     match referenced_item(value) {

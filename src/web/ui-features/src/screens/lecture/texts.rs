@@ -5,7 +5,7 @@ use std::{cell::RefCell, rc::Rc, sync::Arc};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::own_parts::item_of;
+use crate::lecture_items::item_of;
 use crate::{
     homework::{Assignment, LinkOptions, assignment_link, homework_url},
     i18n::FeatureStrings as _,

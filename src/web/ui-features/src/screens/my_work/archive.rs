@@ -12,8 +12,9 @@ use super::{
 use crate::{
     class::merge_stored_submissions,
     i18n::FeatureStrings as _,
+    lecture_items,
     persistence::{self, document},
-    screens::{lecture, navigation, puzzle, saved_progress::SavedProgress},
+    screens::{navigation, puzzle, saved_progress::SavedProgress},
 };
 use ui_base::{
     components::{Button, Size, Target, Variant},
@@ -210,7 +211,7 @@ pub(super) async fn import(text: &str) -> Result<Imported, ImportError> {
     // In version 1, a session was a cluster like a lecture's demonstration.
     let used: Vec<_> = lectures
         .iter()
-        .flat_map(|item| lecture::items_in(&item.contents))
+        .flat_map(|item| lecture_items::items_in(&item.contents))
         .collect();
     let is_session =
         |item: &mut Item| item.work.kind == WorkKind::Cluster && !used.contains(&item.work);
@@ -226,7 +227,7 @@ pub(super) async fn import(text: &str) -> Result<Imported, ImportError> {
         moved.push((item.work, work));
     }
     for mut item in lectures {
-        item.contents = lecture::with_moved_items(&item.contents, &moved);
+        item.contents = lecture_items::with_moved_items(&item.contents, &moved);
         count += usize::from(item.store().1);
     }
     for (summary, contents) in archive.sessions {

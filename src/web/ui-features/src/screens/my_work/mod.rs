@@ -2,7 +2,7 @@
 
 pub(super) mod archive;
 pub(super) mod item;
-mod next_student;
+pub(super) mod next_student;
 mod row;
 pub(super) mod sessions;
 mod student_records;
@@ -16,13 +16,13 @@ use yew::prelude::*;
 use super::{
     editor, files,
     frame::{Context, Frame},
-    lecture, navigation, puzzle,
+    navigation, puzzle,
     saved_progress::SavedProgress,
 };
-use crate::{i18n::FeatureStrings as _, persistence};
+use crate::{i18n::FeatureStrings as _, lecture_items, persistence};
 use archive::ImportError;
 use item::Item;
-pub(crate) use next_student::NextStudent;
+use next_student::NextStudent;
 use row::Row;
 use ui_base::{
     components::{Button, FileButton, Notice, Page, Size, Tone, Variant},
@@ -121,7 +121,7 @@ pub(super) fn MyWorkScreen(context: &Context) -> Html {
     let view = View {
         context,
         redraw: use_force_update(),
-        in_lectures: lecture::items_in_lectures(),
+        in_lectures: lecture_items::items_in_lectures(),
     };
     let (redraw, saved) = (view.redraw.clone(), host.clone());
     use_effect_with((), move |()| {

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::{archive, student_records};
 use crate::{
-    homework,
+    homework::{self, NextStudentSlot},
     i18n::FeatureStrings as _,
     persistence,
     screens::{files, saved_progress::SavedProgress},
@@ -17,7 +17,7 @@ use ui_base::{
     i18n::Strings,
     platform::{
         announce, browser,
-        route::{Param, Route, history},
+        route::{Param, Route, Screen, history},
         storage::{
             Key,
             saved_work::{SavedWork, WorkKind},
@@ -28,12 +28,17 @@ use ui_base::{
 use ui_host::host::{Host, RestoreStatus, StableHost};
 
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct Props {
+pub(super) struct Props {
     pub host: StableHost,
     pub words: &'static Strings,
     /// The student's name, or an empty string.
     pub name: String,
 }
+
+/// Renders the buttons inside homework and lab sheets, which don't know the rest of a student's work.
+pub const NEXT_STUDENT: NextStudentSlot = NextStudentSlot(|host, words, name| {
+    html! { <NextStudent host={host.clone()} {words} name={name.to_owned()} /> }
+});
 
 #[derive(Clone, PartialEq)]
 enum Step {
@@ -62,8 +67,13 @@ pub(super) async fn route_to_start(host: &Host) -> Route {
     let current = [Param::Goto, Param::Moves, Param::Fix, Param::Why]
         .into_iter()
         .fold(Route::current(), Route::without);
-    homework::route_of_shown_assignment(host)
+    let is_lesson = matches!(
+        crate::screens::current(host),
+        Screen::Homework(_) | Screen::Custom
+    );
+    homework::route_of_assignment(host)
         .await
+        .filter(|_| is_lesson)
         .unwrap_or(match current.has_session() {
             true => current.without_fragment(),
             false => current,
@@ -88,7 +98,7 @@ async fn clear(host: &Host) -> Step {
 
 /// The buttons with which a student leaves a shared computer, or continues on one.
 #[component]
-pub(crate) fn NextStudent(props: &Props) -> Html {
+pub(super) fn NextStudent(props: &Props) -> Html {
     let (strings, step) = (props.words.my_work(), use_state_eq(|| Step::Idle));
     let on_click = |confirmed: Option<u64>| {
         let (props, step) = (props.clone(), step.setter());

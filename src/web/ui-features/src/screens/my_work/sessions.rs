@@ -1,18 +1,8 @@
-//! How a saved session is described, and shown once it is open.
+//! How a saved session is described.
 
-use crate::{
-    i18n::FeatureStrings as _,
-    persistence::document::Activity,
-    screens::{library, navigation},
-    tab::Tab,
-};
+use crate::{i18n::FeatureStrings as _, persistence::document::Activity, screens::library};
 use session::task::Task;
-use ui_base::{
-    drawing::prose::strip_markup,
-    i18n::Strings,
-    platform::{route::Screen, storage::sessions::Summary},
-};
-use ui_host::host::{Host, Session};
+use ui_base::{drawing::prose::strip_markup, i18n::Strings, platform::storage::sessions::Summary};
 
 /// Returns a session's title and caption.
 pub(in crate::screens) fn describe(summary: &Summary, words: &Strings) -> (String, String) {
@@ -39,24 +29,4 @@ pub(in crate::screens) fn describe(summary: &Summary, words: &Strings) -> (Strin
         false => format!("{size} · {}", summary.last_command),
     };
     (title, caption)
-}
-
-/// Detaches the tour's player before another session becomes active.
-pub(crate) fn stop_tour(host: &Host) {
-    if host.staged_player().is_some() {
-        Tab::Playground.select(host);
-    }
-}
-
-/// Shows the screen that the active session belongs to.
-pub(crate) fn show_active_session(host: &Host) {
-    match host.read(|session: &Session| Activity::of(session, &host.drafts())) {
-        Activity::Tour => Tab::Tour.select(host),
-        Activity::Sheet(name) => navigation::open(host, Screen::Sheet(name)),
-        _ => navigation::show_opened_script(host),
-    }
-}
-
-pub(crate) fn report_unreadable_session(host: &Host) {
-    host.set_screen_error(Some(navigation::words().my_work().cannot_open.to_owned()));
 }

@@ -166,7 +166,7 @@ impl Props {
         let (answers, lesson) = (self.homework.clone()?, library::cached(&self.version)?);
         let on_discard = self.on_click(LessonAction::RestartLesson);
         Some(
-            html! { <HomeworkBar key="homework" words={self.words} host={self.host.clone()} {lesson} {answers} {on_discard} /> },
+            html! { <HomeworkBar key="homework" next_student={crate::screens::NEXT_STUDENT} words={self.words} host={self.host.clone()} {lesson} {answers} {on_discard} /> },
         )
     }
 

@@ -146,7 +146,7 @@ impl LevelScreen<'_> {
                     &record.attack
                 };
                 html! {
-                    <HomeworkBar words={self.words} host={StableHost(self.app.clone())} lesson={Rc::new((**self.game.lesson()).clone())}
+                    <HomeworkBar next_student={crate::screens::NEXT_STUDENT} words={self.words} host={StableHost(self.app.clone())} lesson={Rc::new((**self.game.lesson()).clone())}
                         {answers} puzzle_moves={moves.clone()} puzzle_hints={record.hints}
                         on_discard={self.on_click(PuzzleAction::Reopen(self.purpose))} />
                 }

@@ -306,7 +306,7 @@ impl Tour<'_> {
     pub(super) fn render_homework_bar(&self) -> Option<Html> {
         let answers = Answers::of_session(&self.pane.host)?;
         Some(html! {
-            <HomeworkBar words={self.pane.words} host={StableHost(self.pane.host.clone())} {answers}
+            <HomeworkBar next_student={ui_features::screens::NEXT_STUDENT} words={self.pane.words} host={StableHost(self.pane.host.clone())} {answers}
                 lesson={Rc::new((*self.lesson).clone())} on_discard={self.player_callback(Player::restart).reform(drop)} />
         })
     }

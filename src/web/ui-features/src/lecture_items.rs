@@ -5,7 +5,7 @@ use lesson::lecture::{Content, Lecture, OwnPart};
 use ui_base::platform::storage::saved_work::{SavedWork, WorkKind};
 
 /// Returns the item that a part refers to, if it is of such a kind.
-pub(super) fn item_of(content: &Content) -> Option<SavedWork> {
+pub(crate) fn item_of(content: &Content) -> Option<SavedWork> {
     let Content::Own(part, name) = content else {
         return None;
     };
@@ -18,7 +18,7 @@ pub(super) fn item_of(content: &Content) -> Option<SavedWork> {
 }
 
 /// Returns the items that a lecture's text refers to.
-pub(in crate::screens) fn items_in(lecture: &str) -> Vec<SavedWork> {
+pub(crate) fn items_in(lecture: &str) -> Vec<SavedWork> {
     let parts = Lecture::parse(lecture).map_or_default(|lecture| lecture.parts);
     parts
         .iter()
@@ -36,7 +36,7 @@ pub(crate) fn items_in_lectures() -> Vec<SavedWork> {
 }
 
 /// Returns a lecture's text after its items were stored under other names. `moved` has the old and the new.
-pub(in crate::screens) fn with_moved_items(text: &str, moved: &[(SavedWork, SavedWork)]) -> String {
+pub(crate) fn with_moved_items(text: &str, moved: &[(SavedWork, SavedWork)]) -> String {
     let Ok(mut lecture) = Lecture::parse(text) else {
         return text.to_owned();
     };

@@ -3,9 +3,9 @@
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{database_copy, document::script_of, restore, start_new_session};
 use crate::{
     i18n::{FeatureStrings as _, saved_session::SavedSessionStrings},
+    persistence::{database_copy, document::script_of, restore, start_new_session},
     screens,
 };
 use ui_base::{
