@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 
 import { violations } from "./axe.mjs";
+import { codeEditor } from "./editor.mjs";
 import { Student } from "./lessons.mjs";
 import { sessionTitles } from "./my-work.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
@@ -73,7 +74,7 @@ for (const [seed, tag] of [
       let state = seed * 7919;
       const below = (count) => (state = (state * 48271) % 0x7fffffff) % count;
       const user = await Student.open(browser, appUrl, { query: "&editor" });
-      await user.button("New task").click();
+      await codeEditor(user.page, "Lesson text").fill("title The teacher's draft");
       const otherTab = await user.context.newPage();
       // The students get different results, whichever of the four these are.
       const firstResult = below(4);

@@ -96,6 +96,7 @@ test("share: the dialog lists files, replaces a hidden password and copies on a 
   await sender.enter("etcdctl user add root", /Password of root/);
   await sender.enter("hunter2", /again for confirmation/);
   await sender.enter("hunter2", /User root created/);
+  expect(await page.evaluate(() => localStorage.getItem("etcdscope.history"))).not.toContain("hunter2");
   await sender.enter("etcdctl user grant-role root root; etcdctl auth enable", /Authentication Enabled/);
   await sender.enter("etcdctl --user root:hunter2 put a 1", /^OK$/);
   await page.evaluate(() => navigator.clipboard.writeText("earlier"));

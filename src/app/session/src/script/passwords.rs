@@ -36,6 +36,14 @@ struct Password {
 }
 
 impl Session {
+    /// Whether a line that is submitted to this shell now would be read without being shown.
+    pub fn is_reading_password(&self, shell: &str) -> bool {
+        self.scene.hides_input(&Input::Submit {
+            shell: shell.to_owned(),
+            line: String::new(),
+        })
+    }
+
     /// Returns the passwords that the session holds but never showed.
     pub fn hidden_passwords(&self) -> Vec<String> {
         let passwords = self.record().map(|record| record.hidden_passwords());
@@ -106,11 +114,16 @@ impl Record {
 
     fn replay(&self, passwords: &[Password]) -> Session {
         let mut script = self.map_hidden(&mut |text| {
-            let mut replaced = passwords.iter().filter(|it| it.scope != Scope::Nowhere);
+            let mut replaced = passwords
+                .iter()
+                .filter(|password| password.scope != Scope::Nowhere);
             let found = replaced.find(|password| password.text == text);
             found.map_or(text, |found| &found.stand_in).to_owned()
         });
-        for password in passwords.iter().filter(|it| it.scope == Scope::Credentials) {
+        for password in passwords
+            .iter()
+            .filter(|password| password.scope == Scope::Credentials)
+        {
             for input in script.inputs_mut() {
                 password.replace_in_input(input);
             }
@@ -196,10 +209,12 @@ fn map_request(
         Some(request.encode_to_vec().into())
     }
     match method.rsplit('/').next()? {
-        "Authenticate" => map::<AuthenticateRequest>(message, |it| &mut it.password, change),
-        "UserAdd" => map::<AuthUserAddRequest>(message, |it| &mut it.password, change),
+        "Authenticate" => {
+            map::<AuthenticateRequest>(message, |request| &mut request.password, change)
+        }
+        "UserAdd" => map::<AuthUserAddRequest>(message, |request| &mut request.password, change),
         "UserChangePassword" => {
-            map::<AuthUserChangePasswordRequest>(message, |it| &mut it.password, change)
+            map::<AuthUserChangePasswordRequest>(message, |request| &mut request.password, change)
         }
         _ => {
             let mut request: Value = serde_json::from_slice(message).ok()?;
@@ -248,7 +263,9 @@ impl Password {
 fn results(session: &Session) -> impl Iterator<Item = (u64, Vec<&str>)> {
     session.branches.iter().map(|branch| {
         let scene = branch.tip.as_ref().unwrap_or(&session.scene);
-        let lines = scene.transcripts().flat_map(|(_, it)| it.lines_from(0));
+        let lines = scene
+            .transcripts()
+            .flat_map(|(_, transcript)| transcript.lines_from(0));
         let output = lines.filter(|line| matches!(line.kind, LineKind::Out | LineKind::Err));
         let output = output.map(|line| line.text.as_str());
         (scene.world.event_count(), output.collect())

@@ -166,6 +166,6 @@ impl Host {
 
     fn is_inactive(&self, key: &str) -> bool {
         let inactive = self.inner.sessions.inactive.borrow();
-        !key.is_empty() && inactive.iter().any(|other| other.key() == key)
+        !key.is_empty() && inactive.iter().any(|other| other.session_key() == key)
     }
 }

@@ -22,7 +22,7 @@ impl InactiveSession {
         SessionOrigin::load(&self.terminal.drafts)
     }
 
-    pub(super) fn key(&self) -> String {
+    pub(super) fn session_key(&self) -> String {
         saved::read_state(&self.terminal.drafts, SESSION_KEY)
     }
 

@@ -464,9 +464,8 @@ impl PromptEvents {
         };
         let mut memory = self.props.memory.borrow_mut();
         memory.set_draft(&self.props.shell, String::new());
-        // As in bash, a program's input stays out of the history. It may be a password.
-        let is_input = self.props.state == ShellState::Reading;
-        memory.record_submission(&shell, if is_input { &[] } else { &lines });
+        let is_password = host.read(|session| session.is_reading_password(&shell));
+        memory.record_submission(&shell, if is_password { &[] } else { &lines });
         drop(memory);
         if !lines.is_empty() {
             host.mark_as_work();

@@ -48,7 +48,8 @@ pub fn is_link_punctuation(ch: char) -> bool {
 fn without_punctuation(pair: &str) -> Option<String> {
     let (name, value) = form_urlencoded::parse(pair.as_bytes()).next()?;
     let last = if pair.contains('=') { &value } else { &name };
-    let trimmed = Some(last.trim_end_matches(is_link_punctuation)).filter(|it| it != last)?;
+    let trimmed =
+        Some(last.trim_end_matches(is_link_punctuation)).filter(|trimmed| trimmed != last)?;
     let (name, value) = if pair.contains('=') {
         (&*name, trimmed)
     } else {
