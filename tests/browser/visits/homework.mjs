@@ -196,11 +196,9 @@ async function timeLimit(browser, base) {
   const student = await Student.open(browser, base, { query: "&homework=core-keys.1.4" });
   await student.enter("etcdctl del user/1/ --prefix", "2");
   await student.byTestId("task-solved").waitFor();
-  await student.page.evaluate(async () => {
-    const app = await window.etcdscopeReady;
-    await app.exec("sim kill 1; sim kill 2; sim kill 3");
-    await app.advance(13 * 3_600_000);
-  });
+  // Members that are down make the hours pass quickly.
+  await student.enter("sim kill 1; sim kill 2; sim kill 3; echo down; sleep 50000", "down");
+  await student.page.evaluate(async () => (await window.etcdscopeReady).advance(50_001_000));
   await student.page.getByRole("alert").getByText("Your last command was undone").first().waitFor();
   await student.enter("etcdctl get user/2/name --print-value-only", "Cy");
   await student.page.locator("[data-act=hand-in]").click();

@@ -91,7 +91,7 @@ async function ownTasksAsHomework(browser, base) {
   const task = (key) => `step\ntask\ntitle Delete ${key}\nsetup\n$ put ${key} 1\nexpect not there ${key}\ngoal No more ${key}\nsolution\n$ del ${key}\n`;
   const user = await Student.open(browser, base, { query: "&mode=lessons", permissions: ["clipboard-read", "clipboard-write"] });
   await user.button("Write your own lesson").click();
-  await codeEditor(user.page, "Lesson text").fill(`format 4\ntitle Mine\ndatabase shop.db\n${task("tea")}${task("milk")}`);
+  await codeEditor(user.page, "Lesson text").fill(`format 4\ntitle Mine\n${task("tea")}${task("milk")}`);
   await user.byTestId("lesson-preview").getByText("No more milk").waitFor();
   await user.button("Assign as homework").click();
   await user.button("Copy link").click();
