@@ -33,6 +33,8 @@ for (const file of readdirSync(RECORDINGS).filter((name) => name.endsWith("-tabs
     for (let index = 0; index < sessions.length; index += 1) {
       await rows.nth(index).click();
       await expect(page.getByTestId("my-work")).toBeHidden();
+      // A tab can crash while a command runs.
+      await page.waitForFunction(() => window.etcdscope.state().shells.every(({ state }) => state !== "running"));
       opened.push({
         cluster: await clusterOf(page),
         draft: (await page.locator("#command").inputValue()) || undefined,

@@ -72,9 +72,9 @@ async function expectTeachersWork(page, release) {
   await expectGradeBook(page, release);
 }
 
-/** Returns the lines of a submission that the student contributed. */
+/** Returns the lines that the student contributed. Continued homework has the earlier session and its continuation. */
 const studentsLines = (text) =>
-  text.match(/^(name|answer|predicted|measured|explanation) .*|student-id .*|\$ .*/gm).sort();
+  [...new Set(text.match(/^(name|answer|predicted|measured|explanation) .*|student-id .*|\$ .*/gm))].sort();
 
 /** Checks that a student hands in the same as with the release. It leaves *Hand in* open. */
 async function expectStudentsWork(page, files, student) {
@@ -85,8 +85,7 @@ async function expectStudentsWork(page, files, student) {
     const saved = await download({ page }, "Save lab sheet");
     expect(studentsLines(saved)).toEqual(expect.arrayContaining(studentsLines(sheet)));
   }
-  const [, lesson, edition] = /^lesson (.*)(?:\nedition (.*))?/m.exec(homework);
-  await page.goto(`?lang=en&mode=learn&homework=${lesson}.${edition ?? 1}`);
+  await page.goto(`?lang=en&mode=learn&homework=${/^lesson (.*)/m.exec(homework)[1]}`);
   await page.locator("[data-act=hand-in]").click();
   expect(studentsLines(await download({ page }, "Save file"))).toEqual(studentsLines(homework));
 }
