@@ -92,7 +92,7 @@ test("share: the dialog lists files, replaces a hidden password and copies on a 
   const sender = await Learner.open(browser, appUrl, { query: "&mode=playground", permissions });
   const { page } = sender;
   await page.evaluate(() => window.etcdscope.open("etcdscope 9 release=3.7\n5s file notes.txt draft\nend 6s\n"));
-  await sender.button("Play").click();
+  await sender.button("Let time run").click();
   await sender.enter("etcdctl user add root", /Password of root/);
   await sender.enter("hunter2", /again for confirmation/);
   await sender.enter("hunter2", /User root created/);
