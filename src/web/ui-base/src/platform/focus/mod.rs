@@ -37,7 +37,7 @@ const POPOVER_INITIAL_FOCUS: &str =
 /// The selector for an open dialog that covers the app.
 const OPEN_DIALOG_SELECTOR: &str = ".dialog:popover-open";
 /// The selector for an editable text field inside a dialog.
-const DIALOG_TEXT_FIELD: &str = "input[type=text]:not([readonly]), textarea";
+const DIALOG_TEXT_FIELD: &str = ":is(input[type=text], textarea):not([readonly])";
 
 /// A kind of input device. The last one used is stored in the root element's `data-device`
 /// attribute, where any component can read it.
