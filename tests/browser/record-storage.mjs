@@ -44,7 +44,7 @@ async function tabs() {
     const lease = "$(etcdctl lease grant 86400 | cut -d' ' -f2)";
     await run(user, `${first}; etcdctl put session ${name}; etcdctl put 租约 "a b" --lease=${lease}`);
     if (draft) await user.prompt().fill(draft);
-    await savedToDatabase(user.page, draft ?? `session ${name};`);
+    await savedToDatabase(user.page, draft?.replaceAll(" ", "+") ?? `session ${name};`);
     sessions.push({ name, draft, cluster: await clusterOf(user.page) });
   };
 

@@ -12,7 +12,7 @@ const RECORDINGS = new URL("../data/saved-work/", import.meta.url);
 
 /** The files that hold expected results, and those that tests/native/released_work.rs opens. */
 const NOT_OPENED_HERE =
-  /^(session|lecture|work)\.outcome$|^(grades|details)\.csv$|\.(homework|sheet|story)$|^session\.script$/;
+  /^(session|lecture|lecture-link|work)\.outcome$|^(grades|details)\.csv$|\.(homework|sheet|story)$|^session\.script$/;
 
 const upload = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 
@@ -55,8 +55,8 @@ async function expectSheets(page, release) {
   expect(numbersAndTexts(table)).toEqual(numbersAndTexts(release.read("details.csv")));
 }
 
-async function expectLecture(page, release) {
-  await expect.poll(() => lectureOf(page)).toEqual(release.lines("lecture.outcome"));
+async function expectLecture(page, release, file = "lecture.outcome") {
+  await expect.poll(() => lectureOf(page)).toEqual(release.lines(file));
 }
 
 async function expectTeachersWork(page, release) {
@@ -72,11 +72,10 @@ async function expectTeachersWork(page, release) {
   await expectGradeBook(page, release);
 }
 
-/** Returns the lines that the student contributed. Continued homework has the earlier session and its continuation. */
-const studentsLines = (text) =>
-  [...new Set(text.match(/^(name|answer|predicted|measured|explanation) .*|student-id .*|\$ .*/gm))].sort();
+/** Returns the lines that the student contributed. */
+const studentsLines = (text) => text.match(/^(name|answer|predicted|measured|explanation) .*|student-id .*/gm).sort();
 
-/** Checks that a student hands in the same as with the release. It leaves *Hand in* open. */
+/** Checks that a student hands in the same as with the release, and returns the homework. *Hand in* stays open. */
 async function expectStudentsWork(page, files, student) {
   const [sheet, homework] = [files[`${student}.sheet`], files[`${student}.homework`]];
   if (sheet) {
@@ -87,7 +86,9 @@ async function expectStudentsWork(page, files, student) {
   }
   await page.goto(`?lang=en&mode=learn&homework=${/^lesson (.*)/m.exec(homework)[1]}`);
   await page.locator("[data-act=hand-in]").click();
-  expect(studentsLines(await download({ page }, "Save file"))).toEqual(studentsLines(homework));
+  const handedIn = await download({ page }, "Save file");
+  expect(studentsLines(handedIn)).toEqual(studentsLines(homework));
+  return handedIn;
 }
 
 /** Returns the work that release f0e717eb kept in the browser under a student's name. */
@@ -99,8 +100,10 @@ async function downloadSetAside(page, student) {
 /** Checks that a link hands in the same as a file, which the grade book then recognizes as a copy. */
 const handsIn = (link, file) => async (page, release) => {
   await page.goto(release.link(link));
-  await expect(page.locator(".class-summary")).toContainText("1 of 1 checked, 0 with problems");
-  await page.getByLabel("Open files…").setInputFiles(release.upload(file));
+  await expect(page.locator(".class-summary")).toContainText("1 of 1 checked");
+  const lessons = release.files.filter((name) => name.endsWith(".story"));
+  await page.getByLabel("Open files…").setInputFiles([...lessons, file].map(release.upload));
+  await expect(page.locator(".class-summary")).toContainText("2 of 2 checked, 0 with problems");
   await expect(page.getByRole("tab", { name: "Identical files (1)" })).toBeVisible();
 };
 
@@ -125,7 +128,7 @@ const CHECKS = {
   async "students.json"(page, release) {
     const { files, ...storage } = JSON.parse(release.read("students.json"));
     await fillStorage(page, storage);
-    await expectStudentsWork(page, files, "Cy");
+    const handedIn = { Cy: await expectStudentsWork(page, files, "Cy") };
     for (const student of ["Ada", "Bob"].filter((student) => files[`${student}.homework`])) {
       const text = files[`${student}.json`] ?? (await downloadSetAside(page, student));
       const atHome = await page.context().browser().newPage();
@@ -133,9 +136,24 @@ const CHECKS = {
       await atHome.goto("?lang=en&work");
       await atHome.getByLabel("Import…").setInputFiles(upload("work.json", text));
       await expect(atHome.locator(".work__change")).toContainText("Imported");
-      await expectStudentsWork(atHome, files, student);
+      handedIn[student] = await expectStudentsWork(atHome, files, student);
       await atHome.close();
     }
+
+    const uploads = Object.entries(handedIn).flatMap(([student, text]) => [
+      upload(`then-${student}`, files[`${student}.homework`]),
+      upload(`now-${student}`, text),
+    ]);
+    await page.goto("?lang=en&submissions");
+    await page.getByLabel("Open files…").setInputFiles(uploads);
+    await expect(page.locator(".class-summary")).toContainText(`${uploads.length} of ${uploads.length} checked`);
+    const rows = parseCsv(await download({ page }, "Save every file's details"));
+    const scores = (prefix) =>
+      rows
+        .filter((row) => row["File or link"].startsWith(prefix))
+        .map((row) => [row.Name, row["Steps done"], row["Correct answers"]]);
+    expect(scores("now").flat().filter(Boolean)).toHaveLength(3 * Object.keys(handedIn).length);
+    expect(scores("now")).toEqual(scores("then"));
   },
   async "progress.txt"(page, release) {
     await page.goto("?lang=en&mode=lessons");
@@ -146,7 +164,8 @@ const CHECKS = {
   async "lecture.link"(page, release) {
     await page.goto(release.link("lecture.link"));
     await page.getByRole("button", { name: "Exit presentation" }).click();
-    await expectLecture(page, release);
+    // Up to release f0e717eb, the link had the whole lecture, with its notes.
+    await expectLecture(page, release, release.has("lecture-link.outcome") ? "lecture-link.outcome" : undefined);
   },
   async "session.link"(page, release) {
     await page.goto(release.link("session.link"));

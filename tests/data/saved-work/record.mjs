@@ -285,8 +285,14 @@ async function teacher() {
     await notes.locator("summary").click();
     await notes.locator("textarea").fill(text);
   }
-  saveLink("lecture.link", await copy(user, "Copy lecture link"));
+  const link = await copy(user, "Copy lecture link");
+  saveLink("lecture.link", link);
   saveLines("lecture.outcome", await lectureOf(page));
+  const recipient = await open("");
+  await recipient.page.goto(link);
+  await recipient.button("Exit presentation").click();
+  saveLines("lecture-link.outcome", await lectureOf(recipient.page));
+  await recipient.context.close();
 
   await visit(user, "work");
   saveLines("work.outcome", await workOf(page));
