@@ -23,7 +23,13 @@ const ASSIGNMENTS = {
   puzzle: {
     query: "puzzle=one-more-revision&assigned=1",
     ready: (user) => user.byTestId("homework").waitFor(),
-    solve: (user) => user.enter("etcdctl put hi etcd", "OK"),
+    async solve(user) {
+      for (const line of ["put hi etcd", "put hi etcd", "del hi"]) {
+        await user.prompt().fill(line);
+        await user.page.keyboard.press("Enter");
+      }
+      await user.page.getByText("etcd never overwrites").first().waitFor();
+    },
     fail: (user, name) => user.enter(`etcdctl get secret-of-${name}`, `secret-of-${name}`),
   },
 };
@@ -140,32 +146,33 @@ for (const [seed, tag] of [
   );
 }
 
-test("next student: answers that an earlier release set aside open, but not over another student's", async ({
-  browser,
-  appUrl,
-}) => {
-  const { local } = JSON.parse(
-    readFileSync(new URL("../data/saved-work/f0e717eb/students.json", import.meta.url), "utf8"),
-  );
-  const localStorage = Object.entries(local).map(([name, value]) => ({ name, value }));
-  const storageState = { cookies: [], origins: [{ origin: new URL(appUrl).origin, localStorage }] };
-  const user = await Student.open(browser, appUrl, { query: "&homework=core-keys", storageState });
-  await user.byTestId("homework").getByLabel("Your name").first().fill("ada");
-  await user.button("Hand in…").first().click();
-  const ada = await downloadFrom(user, "Download earlier answers");
-  await openFile(user, ada);
-  await expect(user.page.getByRole("alert").getByText("Nothing was imported").first()).toBeVisible();
+test(
+  "next student: answers that an earlier release set aside open, but not over another student's",
+  { tag: "@full" },
+  async ({ browser, appUrl }) => {
+    const { local } = JSON.parse(
+      readFileSync(new URL("../data/saved-work/f0e717eb/students.json", import.meta.url), "utf8"),
+    );
+    const localStorage = Object.entries(local).map(([name, value]) => ({ name, value }));
+    const storageState = { cookies: [], origins: [{ origin: new URL(appUrl).origin, localStorage }] };
+    const user = await Student.open(browser, appUrl, { query: "&homework=core-keys", storageState });
+    await user.byTestId("homework").getByLabel("Your name").first().fill("ada");
+    await user.button("Hand in…").first().click();
+    const ada = await downloadFrom(user, "Download earlier answers");
+    await openFile(user, ada);
+    await expect(user.page.getByRole("alert").getByText("Nothing was imported").first()).toBeVisible();
 
-  await user.button("Hand in…").first().click();
-  await downloadFrom(user, "Next student…");
-  expect(await violations(user.page)).toEqual([]);
-  expect(await leave(user)).toContain("name Cy");
-  await user.button("Hand in…").first().click();
-  await afterReload(user, () => openFile(user, ada));
-  await user.button("Hand in…").first().click();
-  await expect(user.page.getByText("Steps done: 3 of 4. Questions answered: 2 of 2.")).toBeVisible();
-  await expect(user.page.getByLabel("Student ID")).toHaveValue("001");
-});
+    await user.button("Hand in…").first().click();
+    await downloadFrom(user, "Next student…");
+    expect(await violations(user.page)).toEqual([]);
+    expect(await leave(user)).toContain("name Cy");
+    await user.button("Hand in…").first().click();
+    await afterReload(user, () => openFile(user, ada));
+    await user.button("Hand in…").first().click();
+    await expect(user.page.getByText("Steps done: 3 of 4. Questions answered: 2 of 2.")).toBeVisible();
+    await expect(user.page.getByLabel("Student ID")).toHaveValue("001");
+  },
+);
 
 test("next student: a lab sheet has its own cluster", async ({ browser, appUrl }) => {
   const user = await Student.open(browser, appUrl, { query: `&${ASSIGNMENTS.task.query}` });

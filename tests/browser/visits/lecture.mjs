@@ -239,7 +239,7 @@ async function longLecture(browser, base) {
 }
 
 export const visits = [
-  ["lecture: forty full slides travel in a link, with tables and code", longLecture],
+  ["lecture: forty full slides travel in a link, with tables and code", longLecture, { full: true }],
   ["lecture: a demonstration and an own exercise travel in the link, and Page Up undoes Page Down", ownParts],
   ["lecture: Page Up undoes a what-if, and five members are legible", whatIf],
   ["lecture: an edited plan has its own link and notes", editedPlan],

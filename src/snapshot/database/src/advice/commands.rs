@@ -76,11 +76,11 @@ sentences! {
          `etcdctl alarm disarm`. Otherwise, delete the keys you don't need, then compact, defragment and disarm the alarm. Deleting alone does not shrink the \
          file. After you delete the keys, save and open a new snapshot to see the exact commands. \
          Alternatively, restart each member with a larger `--quota-backend-bytes`, then run \
-         `etcdctl alarm disarm`.",
+         `etcdctl alarm disarm`. That clears every alarm, so first check that `etcdctl alarm list` shows only NOSPACE.",
         "压缩释放不了多少空间。文件里没有记录配额，请把它的大小与 `--quota-backend-bytes`（默认 2 GiB）\
          比较。如果每个成员都还有余量，执行 `etcdctl alarm disarm` 即可。否则，请删除不需要的 key，再压缩、整理碎片并解除告警。\
          只删除不会让文件变小；删除后重新保存并打开快照，即可看到具体命令。也可以用更大的 \
-         `--quota-backend-bytes` 重启每个成员，再执行 `etcdctl alarm disarm`。";
+         `--quota-backend-bytes` 重启每个成员，再执行 `etcdctl alarm disarm`。它会清除所有告警，所以请先确认 `etcdctl alarm list` 只列出 NOSPACE。";
     /// Too little of the file has been read so far.
     Unknown
         "Recommendations will appear when more of the file has been read.",

@@ -9,6 +9,8 @@ ui_base::texts! {
         "你写的内容会随时保存在本浏览器中。要备份，或带到别的浏览器，请导出。";
     sessions: &'static str = "Sessions", "会话";
     no_sessions: &'static str = "Every session in which you run a command appears here.", "运行过命令的会话都会出现在这里。";
+    lab_sheet: &'static str = "Lab sheet", "实验单";
+    challenge: &'static str = "Challenge", "挑战";
     /// Marks the session that this tab has open.
     is_open: &'static str = "Current", "当前";
     /// The headings of exercises, lectures, Go programs and the clusters that lectures show.

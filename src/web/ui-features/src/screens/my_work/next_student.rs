@@ -113,7 +113,7 @@ pub(super) fn NextStudent(props: &Props) -> Html {
                         true => clear(&props.host.0).await,
                         false => download(&props).await,
                     });
-                    browser::reveal_when_rendered("[data-testid=next-student] .notice".to_owned());
+                    browser::reveal_when_rendered("[data-act=keep-working]".to_owned());
                 });
             }
         }
@@ -133,7 +133,7 @@ pub(super) fn NextStudent(props: &Props) -> Html {
                             <p role="status" aria-live="off">{ announce::render_text_and_read_aloud((strings.confirm_file)(file)) }</p>
                             <div class="inline inline--wrap">
                                 <Button act="clear-student" onclick={on_click(Some(*fingerprint))}>{ strings.clear_student }</Button>
-                                <Button onclick={move |_| cancel.set(Step::Idle)}>{ strings.keep_working }</Button>
+                                <Button act="keep-working" onclick={move |_| cancel.set(Step::Idle)}>{ strings.keep_working }</Button>
                             </div>
                         </div>
                     </Notice>

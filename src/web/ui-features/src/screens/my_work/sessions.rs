@@ -1,7 +1,10 @@
 //! How a saved session is described.
 
-use crate::{i18n::FeatureStrings as _, persistence::document::Activity, screens::library};
-use session::task::Task;
+use crate::{
+    i18n::FeatureStrings as _, persistence::document::Activity, screens::library,
+    sheet::sheet_title,
+};
+use session::{sheet::Sheet, task::Task};
 use ui_base::{drawing::prose::strip_markup, i18n::Strings, platform::storage::sessions::Summary};
 
 /// Returns a session's title and caption.
@@ -17,9 +20,17 @@ pub(in crate::screens) fn describe(summary: &Summary, words: &Strings) -> (Strin
         Activity::Tour => words.learn().tour.to_owned(),
         Activity::Lesson(name) => labeled(words.lecture().lesson, lesson_title(&name)),
         Activity::Homework(name) => labeled(words.teaching().homework, lesson_title(&name)),
-        Activity::Sheet(name) => labeled(words.sheet().heading, name),
-        Activity::Challenge(name) => Task::from_name(&name)
-            .map_or(name, |task| text(&task.kind.title().to_model()).to_owned()),
+        Activity::Sheet(name) => {
+            let title = Sheet::from_name(&name).map_or(name, |sheet| sheet_title(words, sheet));
+            labeled(strings.lab_sheet, title)
+        }
+        Activity::Challenge(name) => {
+            let title = |task: Task| text(&task.kind.title().to_model()).to_owned();
+            labeled(
+                strings.challenge,
+                Task::from_name(&name).map_or(name, title),
+            )
+        }
         _ if summary.opening.is_empty() => strings.untitled.to_owned(),
         Activity::Playground | Activity::Opened | Activity::Article => summary.opening.clone(),
     };
