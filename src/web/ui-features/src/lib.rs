@@ -11,6 +11,7 @@ pub mod i18n;
 pub(crate) mod lecture_items;
 pub mod link_notice;
 pub mod narration;
+pub mod next_student_slot;
 pub mod outside;
 pub mod persistence;
 pub mod presentation;

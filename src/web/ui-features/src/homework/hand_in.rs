@@ -10,6 +10,7 @@ use super::Answers;
 use crate::{
     discard_button::DiscardButton,
     i18n::FeatureStrings as _,
+    next_student_slot::NextStudentSlot,
     send_buttons::{SendButtons, file_name_for},
 };
 use lesson::Lesson;
@@ -26,16 +27,6 @@ use ui_base::{
 use ui_host::host::{StableHost, links};
 
 pub const DIALOG_ID: &str = "hand-in";
-
-/// Renders *Next student* for the student with this name.
-#[derive(Clone, Copy)]
-pub struct NextStudentSlot(pub fn(&StableHost, &'static Strings, &str) -> Html);
-
-impl PartialEq for NextStudentSlot {
-    fn eq(&self, _: &Self) -> bool {
-        true
-    }
-}
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {

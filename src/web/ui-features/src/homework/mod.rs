@@ -11,7 +11,7 @@ pub mod version;
 pub use answers::{Answers, is_blank_record};
 pub(crate) use assign::AssignButton;
 pub use hand_in::DIALOG_ID as HAND_IN_DIALOG_ID;
-pub use hand_in::{HomeworkBar, NextStudentSlot};
+pub use hand_in::HomeworkBar;
 pub(crate) use link::{
     Assignment, LinkOptions, assignment_in_url, assignment_link, homework_url, lesson_in_fragment,
     own_lesson_link, route_of_assignment, url_hides_answers, with_assignment_id,

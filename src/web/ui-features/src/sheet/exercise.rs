@@ -12,7 +12,7 @@ use super::{
     sheet_title,
     worksheet::{FORM_ID, SheetView, render_submit_foot},
 };
-use crate::{homework::NextStudentSlot, i18n::FeatureStrings as _};
+use crate::{i18n::FeatureStrings as _, next_student_slot::NextStudentSlot};
 use session::{
     sheet::{Attempt, Experiment, Outcome, Sheet},
     task::{Task, TaskResult},

@@ -10,8 +10,8 @@ use super::{
 use crate::{
     discard_button::DiscardButton,
     guide::Foot,
-    homework::NextStudentSlot,
     i18n::FeatureStrings as _,
+    next_student_slot::NextStudentSlot,
     send_buttons::{SendButtons, file_name_for},
 };
 use session::sheet::{Attempt, Measure, Outcome, RUNS_PER_EXPERIMENT, Sheet, Submission};

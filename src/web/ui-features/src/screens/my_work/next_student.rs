@@ -6,8 +6,9 @@ use yew::prelude::*;
 
 use super::{archive, student_records};
 use crate::{
-    homework::{self, NextStudentSlot},
+    homework,
     i18n::FeatureStrings as _,
+    next_student_slot::NextStudentSlot,
     persistence,
     screens::{files, saved_progress::SavedProgress},
     send_buttons::file_name_for,
@@ -35,7 +36,6 @@ pub(super) struct Props {
     pub name: String,
 }
 
-/// Renders the buttons inside homework and lab sheets, which don't know the rest of a student's work.
 pub const NEXT_STUDENT: NextStudentSlot = NextStudentSlot(|host, words, name| {
     html! { <NextStudent host={host.clone()} {words} name={name.to_owned()} /> }
 });
