@@ -36,6 +36,16 @@ fn defragmentation_stops_until_a_lagging_member_has_caught_up() {
 }
 
 #[test]
+fn defragmentation_stops_while_a_voter_has_not_started() {
+    let mut session = cluster("3.7");
+    stdout_of(
+        &mut session,
+        "sleep 6; etcdctl member add infra4 --peer-urls=http://127.0.0.1:42380",
+    );
+    assert_defragmentation_stops(&mut session, "has not started");
+}
+
+#[test]
 fn cleanup_keeps_a_corrupt_alarm() {
     let mut session = cluster("3.7");
     stdout_of(
