@@ -27,8 +27,8 @@ ui_base::texts! {
         "The link contains your text without its solutions and comments. It does contain the right answers, because students are shown them.",
         "链接里有你的题目文本，不含解法和注释。因为要向学生显示正确答案，所以链接里含有答案。";
     own_lacks_answers: &'static str =
-        "The link contains no solutions, comments or right answers. This browser's grade book keeps the answers. To grade elsewhere, add your lesson's file to the submissions.",
-        "链接里不含解法、注释和正确答案。答案保存在本浏览器的成绩册里。要在别处批改，请把你的课程文件和学生的提交一起添加。";
+        "The link contains no solutions or comments, and does not mark the right choices. It has your hints and expect lines. This browser's grade book keeps the answers. To grade elsewhere, add your lesson's file to the submissions.",
+        "链接里不含解法和注释，也不标出正确选项，但含有提示和 expect 行。答案保存在本浏览器的成绩册里。要在别处批改，请把你的课程文件和学生的提交一起添加。";
     link_identifies: &'static str =
         "Each new link is a new assignment, with its own column in the grade book. Send the whole class the same link.",
         "每个新链接都是一份新作业，在成绩册里单独占一列。请给全班发同一个链接。";

@@ -200,8 +200,11 @@ fn list_choices(
 /// Saves a copy of a session that never changes, and returns the part that shows it. Without a `title`, the
 /// copy is named after its first command.
 fn save_demonstration(session: &Session, title: String, words: &Strings) -> Option<Part> {
-    // A lecture's link may carry the copy, so it has no other branches.
-    let playground = session.without_other_branches();
+    // A lecture's link may carry the copy, and its notes list it, so it has no other branches or passwords.
+    let playground = session
+        .without_other_branches()
+        .without_passwords()
+        .into_owned();
     let script = playground.to_script()?.to_text(Style::Short);
     let same = WorkKind::Cluster.find(|other| input_lines(other).eq(input_lines(&script)));
     let item = same.unwrap_or_else(|| WorkKind::Cluster.add("", &script));
