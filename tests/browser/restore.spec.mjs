@@ -51,10 +51,10 @@ test("restore: each tab has its own session, and a returning user gets the lates
   await exec(second, "etcdctl put tab second");
   await first.reload();
   expect(await exec(first, "etcdctl get tab --print-value-only")).toBe("first\n");
-  await first.close();
   await exec(second, "etcdctl put last 1");
   await savedToDatabase(second, "put last 1");
-  await second.close();
+  // Closing a tab does not make its session the latest.
+  for (const tab of [second, first]) await tab.goto("about:blank");
 
   const page = await openTab("mode=playground");
   await expect(page.getByRole("log")).toContainText("put tab second");

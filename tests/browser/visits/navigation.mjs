@@ -186,7 +186,7 @@ export const visits = [
   ["navigation: a command typed on the first screen stays in the tour", typingOnFirstScreen],
   ["navigation: a newly opened run link wins over the restored session, once", runOverRestoredSession],
   ["navigation: a run link does not run again after a reload on a slow device", runLinkOnSlowDevice],
-  ["navigation: full storage is reported, and a reload stays in Learn", fullStorage, { full: true }],
+  ["navigation: with full web storage, a reload keeps the session and stays in Learn", fullStorage, { full: true }],
   ["navigation: a merged lesson still plays, and leads to its successor", mergedLesson],
   ["navigation: a lesson in the Workbench has landmarks and matching labels", workbenchLessonLandmarks, { full: true }],
   ["navigation: Back, Forward and reload return to each page's session", backAndForward],

@@ -142,14 +142,23 @@ fn save_session(unsaved: UnsavedSession<'_>) {
     document.mark_as_saved(id.clone(), session);
     // The active session is saved last, and must be the latest.
     LAST_TIME_MS.update(|last| browser::unix_time_ms().max(last + 1));
-    let summary = Summary {
+    let mut summary = Summary {
         id,
         time_ms: LAST_TIME_MS.get(),
+        saved_ms: LAST_TIME_MS.get(),
         is_work,
         url_settings: url_settings(),
-        title: stored.map(|stored| stored.title).unwrap_or_default(),
         ..document::summarize(session, &script, &drafts)
     };
+    if let Some(stored) = stored {
+        // Looking at a session, or closing its tab, does not make it the latest.
+        if (stored.is_work, stored.commands, &stored.last_command)
+            == (is_work, summary.commands, &summary.last_command)
+        {
+            summary.time_ms = stored.time_ms;
+        }
+        summary.title = stored.title;
+    }
     let text = script.to_text(Style::Short);
     sessions::write(
         &summary,

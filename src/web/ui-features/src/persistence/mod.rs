@@ -118,7 +118,8 @@ fn restore_at_startup(host: &Host) {
 fn remove_untouched_sessions(tab: Option<&TabRecord>) {
     let now = browser::unix_time_ms();
     for summary in sessions::summaries() {
-        let is_old = now.saturating_sub(summary.time_ms) > UNTOUCHED_SESSION_LIFETIME_MS;
+        let is_old = now.saturating_sub(summary.saved_ms.max(summary.time_ms))
+            > UNTOUCHED_SESSION_LIFETIME_MS;
         if is_old && !summary.is_work && !tab.is_some_and(|tab| tab.sessions.contains(&summary.id))
         {
             sessions::remove(&summary.id);

@@ -5,7 +5,6 @@ use super::{
     Drafts, Host, Session, SessionOrigin, Speed, initial_session, input_queue::TerminalState,
     saved, session_switch::InactiveSession,
 };
-use session::PaneData;
 use ui_base::platform::browser;
 use units::StateHash;
 
@@ -144,7 +143,7 @@ impl Host {
         let mut hash = StateHash::new();
         hash.u64(self.inner.render_schedule.action_count())
             .len(self.input_count())
-            .u64(self.read(|session| session.panel_state_hash(PaneData::Shells)));
+            .u64(self.read(Session::console_version));
         for (shell, draft) in self.drafts().borrow().iter() {
             hash.bytes(shell.as_bytes()).bytes(draft.as_bytes());
         }

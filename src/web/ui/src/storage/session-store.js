@@ -24,8 +24,8 @@ const STARTUP_TIMEOUT_MS = 15_000;
 
 /** @param {string | undefined} query @param {string} name */
 const field = (query, name) => new URLSearchParams(query).get(name);
-/** @param {string | undefined} summary */
-const timeOf = (summary) => Number(field(summary, "time"));
+/** @param {"time" | "saved"} time @param {string | undefined} left @param {string | undefined} right Two summaries. */
+const compare = (time, left, right) => Number(field(left, time)) - Number(field(right, time));
 
 /** Returns `undefined` if web storage is blocked or full. @template T @param {() => T} access */
 function attempt(access) {
@@ -35,6 +35,8 @@ function attempt(access) {
     return undefined;
   }
 }
+
+const webStorages = () => [() => localStorage, () => sessionStorage].flatMap((get) => attempt(get) ?? []);
 
 /** @param {import("idb").IDBPTransaction<unknown, string[], "readwrite">} transaction @param {string} id @param {Change} change */
 function apply(transaction, id, { summary, contents }) {
@@ -129,7 +131,7 @@ export class SessionStore {
   async openForStartup() {
     const tab = this.tab();
     const work = this.summaries().filter((summary) => field(summary, "work"));
-    work.sort((left, right) => timeOf(right) - timeOf(left));
+    work.sort((left, right) => compare("time", right, left));
     const own = ["playground", "tour"].map((name) => work.find((summary) => field(summary, "activity") === name));
     const latest = window === parent ? [work[0], ...own].flatMap((summary) => field(summary, "id") ?? []) : [];
     const ids = new Set(tab === undefined ? latest : new URLSearchParams(tab).getAll("session"));
@@ -213,28 +215,36 @@ export class SessionStore {
 
   /** @param {string} id @param {Change} change */
   #handOver(id, change) {
-    if (change.contents && !this.hasTurnEnded())
-      attempt(() => localStorage.setItem(HANDOVER_PREFIX + id, `${change.summary}\n${change.contents}`));
+    if (!change.contents || this.hasTurnEnded()) return;
+    const text = JSON.stringify({ id, change, turn: this.#databaseTurn });
+    // If `localStorage` is full, the tab's own storage still covers a reload.
+    webStorages().some((storage) => attempt(() => (storage[HANDOVER_PREFIX + id] = text)));
   }
 
   /** Stores what unloading pages have left, unless the database has it already. */
   async #recover() {
-    for (const key of attempt(() => Object.keys(localStorage)) ?? []) {
-      const text = key.startsWith(HANDOVER_PREFIX) && localStorage.getItem(key);
-      if (!text) continue;
-      const [id, end] = [key.slice(HANDOVER_PREFIX.length), text.indexOf("\n")];
-      const change = { summary: text.slice(0, end), contents: text.slice(end + 1) };
-      try {
-        const transaction = (await this.#connect()).transaction(STORES, "readwrite");
-        transaction.done.catch(() => {});
-        const stored = await transaction.objectStore("summaries").get(id);
-        const isNewer = timeOf(change.summary) > timeOf(stored);
-        await Promise.all([...(isNewer ? apply(transaction, id, change) : []), transaction.done]);
-        if (localStorage.getItem(key) === text) localStorage.removeItem(key);
-        if (!this.#unsaved.has(id)) this.#list(id, isNewer ? change.summary : stored);
-      } catch {
-        if (!this.#unsaved.has(id)) this.write(id, change.summary, change.contents);
+    for (const storage of webStorages()) {
+      for (const key of Object.keys(storage).filter((key) => key.startsWith(HANDOVER_PREFIX))) {
+        const text = storage.getItem(key);
+        if (text && (await this.#accept(JSON.parse(text))) && storage.getItem(key) === text) storage.removeItem(key);
       }
+    }
+  }
+
+  /** Resolves to whether the handed-over copy is no longer needed. @param {{id: string, change: Change, turn?: string}} copy */
+  async #accept({ id, change, turn }) {
+    try {
+      const transaction = (await this.#connect()).transaction(STORES, "readwrite");
+      transaction.done.catch(() => {});
+      const stored = await transaction.objectStore("summaries").get(id);
+      const isNewer =
+        (turn ?? this.#databaseTurn) === this.#databaseTurn && compare("saved", change.summary, stored) > 0;
+      await Promise.all([...(isNewer ? apply(transaction, id, change) : []), transaction.done]);
+      if (!this.#unsaved.has(id)) this.#list(id, isNewer ? change.summary : stored);
+      return true;
+    } catch {
+      if (!this.#unsaved.has(id)) this.write(id, change.summary, change.contents);
+      return false;
     }
   }
 

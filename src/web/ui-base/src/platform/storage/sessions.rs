@@ -16,8 +16,10 @@ pub const CHANGE_EVENT: &str = "etcdscope-sessions";
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Summary {
     pub id: String,
-    /// The Unix time at which the session was last used, in milliseconds.
+    /// The Unix time at which the session last got a command, in milliseconds.
     pub time_ms: u64,
+    /// The Unix time of the last save, in milliseconds.
+    pub saved_ms: u64,
     /// Whether the user has added anything. Other sessions are stored only so that their tab can be reloaded.
     pub is_work: bool,
     /// What the session belongs to, such as the playground or one lesson.
@@ -54,6 +56,7 @@ impl Summary {
         encode_pairs(&[
             ("id", &self.id),
             ("time", &self.time_ms.to_string()),
+            ("saved", &self.saved_ms.to_string()),
             ("work", if self.is_work { "1" } else { "" }),
             ("activity", &self.activity),
             ("settings", &self.url_settings),
@@ -71,6 +74,7 @@ impl Summary {
             match name.as_str() {
                 "id" => summary.id = value,
                 "time" => summary.time_ms = value.parse().unwrap_or(0),
+                "saved" => summary.saved_ms = value.parse().unwrap_or(0),
                 "work" => summary.is_work = !value.is_empty(),
                 "activity" => summary.activity = value,
                 "settings" => summary.url_settings = value,
