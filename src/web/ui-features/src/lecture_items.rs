@@ -19,7 +19,7 @@ pub(crate) fn item_of(content: &Content) -> Option<SavedWork> {
 
 /// Returns the items that a lecture's text refers to.
 pub(crate) fn items_in(lecture: &str) -> Vec<SavedWork> {
-    let parts = Lecture::parse(lecture).map_or_default(|lecture| lecture.parts);
+    let parts = Lecture::parse(lecture).map_or(Vec::new(), |lecture| lecture.parts);
     parts
         .iter()
         .filter_map(|part| item_of(&part.content))

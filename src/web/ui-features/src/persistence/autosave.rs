@@ -141,7 +141,7 @@ fn save_session(unsaved: UnsavedSession<'_>) {
     };
     document.mark_as_saved(id.clone(), session);
     // The active session is saved last, and must be the latest.
-    LAST_TIME_MS.update(|last| browser::unix_time_ms().max(last + 1));
+    LAST_TIME_MS.set(browser::unix_time_ms().max(LAST_TIME_MS.get() + 1));
     let mut summary = Summary {
         id,
         time_ms: LAST_TIME_MS.get(),

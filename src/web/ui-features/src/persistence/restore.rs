@@ -186,7 +186,7 @@ pub(super) fn start(host: &Host, mut pending: Vec<Opened>, mode: RestoreMode) {
         }
     };
     pending.reverse();
-    ATTEMPT.update(|count| count + 1);
+    ATTEMPT.set(ATTEMPT.get() + 1);
     Key::CrashFlag.set("1");
     let mut restorer = Restorer {
         host: host.clone(),
