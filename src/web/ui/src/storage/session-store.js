@@ -78,7 +78,7 @@ export class SessionStore {
       locks.releaseAll();
     });
     // The page comes from the back/forward cache, and other tabs may have taken its sessions.
-    addEventListener("pageshow", () => this.#isUnloading && location.reload());
+    addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
     addEventListener("storage", ({ key, newValue }) => {
       if (key?.startsWith(HANDOVER_PREFIX) && newValue) this.#recover();
       if (key === TURN_KEY && this.hasTurnEnded()) this.#leave();
