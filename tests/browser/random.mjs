@@ -174,7 +174,10 @@ export async function visit(browser, url, seed, told) {
     page = await browser.open({ keeps: false });
     await page.go(`${url}?lang=en${wanted.link}`);
     await page.until(stands);
-    await same(page, wanted, "by the link, elsewhere");
+    // A link replaces hidden passwords, so its state can differ from the sender's.
+    const hash = script(wanted.link).findLast((it) => it.startsWith("hash ")).split(" ")[1];
+    const hasStandIn = script(wanted.link).some((it) => /password-\d/.test(it));
+    await same(page, hasStandIn ? { ...wanted, hash } : wanted, "by the link, elsewhere");
     assert.deepEqual(page.troubles, []);
     return wanted.inputs;
   } catch (error) {

@@ -27,6 +27,7 @@ for (const file of readdirSync(RECORDINGS).filter((name) => name.endsWith("-tabs
     }
 
     await page.goto("?lang=en&work");
+    await page.evaluate(() => window.etcdscopeReady.then(() => {}));
     const rows = sessionRows(page);
     await expect(rows).toHaveCount(sessions.length);
     const opened = [];

@@ -75,7 +75,15 @@ impl Record {
 
     /// Returns `None` if there is nothing to replace.
     fn replay_with_stand_ins(&self) -> Option<Session> {
-        let hidden = Some(self.hidden_passwords()).filter(|hidden| !hidden.is_empty())?;
+        // A shared session that is shared again keeps its stand-ins.
+        let is_stand_in = |text: &String| {
+            let number = text.strip_prefix("password-");
+            number.is_some_and(|number| number.parse::<u8>().is_ok())
+        };
+        let hidden = self.hidden_passwords();
+        if hidden.iter().all(is_stand_in) {
+            return None;
+        }
         let shown = self
             .map_hidden(&mut |_| String::new())
             .to_text(Style::Short);
