@@ -26,7 +26,7 @@ pub struct Grade {
     /// Identifies a teacher's own exercise by what it asks and checks, so that it can get another title.
     pub content_id: Option<u64>,
     pub questions: Vec<AskedQuestion>,
-    /// Whether only the teacher's copy of the lesson tells the right choices. Otherwise each is the first.
+    /// Whether the right choices are only in the teacher's copy. Otherwise, each question's first choice is right.
     pub needs_answer_key: bool,
     pub steps_done: Vec<bool>,
     pub tasks_solved: Vec<bool>,

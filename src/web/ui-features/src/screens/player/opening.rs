@@ -37,7 +37,7 @@ pub(in crate::screens) async fn prepare_active_lesson(host: &Host) -> Prepared {
     Ok(None)
 }
 
-/// Opens the lesson's sessions from earlier visits, so that it can resume them. An embed begins anew.
+/// Opens the lesson's saved sessions, so that it can resume one. An embedded lesson skips them.
 pub(super) async fn open_saved_sessions(host: &Host, source: &LessonSource, origin: SessionOrigin) {
     let activity = match origin {
         SessionOrigin::Homework => Activity::Homework(lesson_id(source)),
