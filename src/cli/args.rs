@@ -12,7 +12,8 @@ use super::{
     bench, check, db, export, faithful, fuzz, go, hash, lesson, linear, play, record, repl, replay,
     run, scenarios, serve, sessions, sheet, visits,
 };
-use crate::{sim::MEMBERS_MAX, units::Release};
+use sim::MEMBERS_MAX;
+use units::Release;
 
 const ABOUT: &str = "Simulate an etcd v3 cluster, and inspect real etcd snapshots";
 
@@ -67,15 +68,12 @@ pub(super) enum MaintainerCommand {
         directory: String,
     },
     Sessions(sessions::Args),
-    #[command(alias = "faithful")]
     Compatibility(faithful::Args),
     RaftScenarios(scenarios::Args),
     Fuzz(fuzz::Args),
     Play(play::Args),
     Hash(hash::Args),
-    #[command(alias = "visits")]
     TimeTravel(visits::Args),
-    #[command(alias = "linear")]
     Linearizability(linear::Args),
     Bench(bench::Args),
 }

@@ -5,11 +5,9 @@ use std::{process::ExitCode, time::Instant};
 use clap::value_parser;
 
 use super::{exit_code, output::outln};
-use crate::{
-    proof::bench::{Bench, IdleBench, RangeBench},
-    sim::{Config, MEMBERS_MAX},
-    units::Micros,
-};
+use proof::bench::{Bench, IdleBench, RangeBench};
+use sim::{Config, MEMBERS_MAX};
+use units::Micros;
 
 /// Events to run before checking again whether all puts are complete.
 const EVENTS: u32 = 10_000;

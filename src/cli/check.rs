@@ -14,10 +14,8 @@ use super::{
     output,
     text::{MAX_TEXT_BYTES, read_bytes, read_limited},
 };
-use crate::{
-    article::{ArticleChecker, Difference, Summary, Verdict},
-    units::{Release, decode_text_file},
-};
+use article::{ArticleChecker, Difference, Summary, Verdict};
+use units::{Release, decode_text_file};
 
 /// Units of work per call of [`ArticleChecker::run_steps`].
 const TURNS: u32 = 10_000;

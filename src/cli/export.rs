@@ -9,11 +9,9 @@ use super::{
     new_file::{self, Readers},
     output, text,
 };
-use crate::{
-    export::{PageStrings, Strings},
-    proof::harness::recorded,
-    session::Session,
-};
+use export::{PageStrings, Strings};
+use proof::harness::recorded;
+use session::Session;
 
 /// Export a saved session as a shell script, Go program, HTML page or snapshot
 ///

@@ -8,11 +8,11 @@ use std::{
 };
 
 use super::{failure, goldens, invalid_input, output::outln};
-use crate::proof::harness::{
+use proof::harness::{
     compatibility::Report,
     recorded::{self, Case, CaseRun},
 };
-use crate::units::Release;
+use units::Release;
 
 /// Update the conformance test results in the README and the web app
 ///

@@ -18,10 +18,8 @@ use super::{
     exit_code, failure,
     output::{self, outln},
 };
-use crate::{
-    proof::search::{ActKind, Counterexample, Faults, Mutant, Options, Progress, Search},
-    units::Micros,
-};
+use proof::search::{ActKind, Counterexample, Faults, Mutant, Options, Progress, Search};
+use units::Micros;
 
 /// Events between two updates of the progress bar.
 const EVENTS: u64 = 100_000;
@@ -51,10 +49,10 @@ pub(super) struct Args {
     #[arg(long, value_name = "N", required_unless_present = "mutants")]
     seeds: Option<u64>,
     /// The first seed
-    #[arg(long, aliases = ["first", "from"], value_name = "SEED", default_value_t = 0)]
+    #[arg(long, value_name = "SEED", default_value_t = 0)]
     first_seed: u64,
     /// The number of members, from 1 to 7. By default, it is chosen at random for each seed
-    #[arg(long, alias = "nodes", value_name = "N", value_parser = members_parser())]
+    #[arg(long, value_name = "N", value_parser = members_parser())]
     members: Option<u32>,
     #[arg(long, value_name = "LIST", default_value = "all", value_parser = Faults::parse)]
     #[arg(help = faults_help())]
@@ -66,13 +64,13 @@ pub(super) struct Args {
     #[arg(long, value_parser = clap::value_parser!(u64).range(..=SECONDS_MAX), value_name = "N", default_value_t = Options::default().chaos.as_secs())]
     seconds: u64,
     /// Disable one safety rule in the simulated etcd, to see which invariant is violated
-    #[arg(long, alias = "forget", value_name = "RULE", value_parser = rule_parser())]
+    #[arg(long, value_name = "RULE", value_parser = rule_parser())]
     disable_rule: Option<&'static Mutant>,
     /// Disable each safety rule in turn, and check that the fuzzer finds a violation each time
     #[arg(long)]
     mutants: bool,
     /// Also save the minimized scripts in this directory
-    #[arg(long, alias = "keep", value_name = "DIR")]
+    #[arg(long, value_name = "DIR")]
     save_dir: Option<PathBuf>,
 }
 

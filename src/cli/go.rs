@@ -12,12 +12,10 @@ use std::{
 use anyhow::{Context as _, Error, Result};
 
 use super::{invalid_input, output, text};
-use crate::{
-    goprogram::require_utf8,
-    session::{FIRST_SHELL, Input, Session, Status, view::Waiting},
-    sim::Config,
-    units::Micros,
-};
+use goprogram::require_utf8;
+use session::{FIRST_SHELL, Input, Session, Status, view::Waiting};
+use sim::Config;
+use units::Micros;
 
 /// The exit code that a shell reports for a program killed by SIGPIPE.
 const BROKEN_PIPE: i32 = 141;

@@ -8,7 +8,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use crate::{proof::harness::recorded::Case, units::Release};
+use proof::harness::recorded::Case;
+use units::Release;
 
 /// Whether a case applies to a release. An invalid case does, so that running it reports the error.
 pub(super) fn applies_to(case: &Path, release: Release) -> bool {

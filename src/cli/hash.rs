@@ -5,10 +5,8 @@ use std::process::ExitCode;
 use anyhow::Result;
 
 use super::{failure, output::outln, text};
-use crate::{
-    proof::harness::timed::{advance_in_one_step, parse, run_script},
-    session::Session,
-};
+use proof::harness::timed::{advance_in_one_step, parse, run_script};
+use session::Session;
 
 /// The first line of a session script starts with this.
 const SESSION_HEADER: &str = "etcdscope ";

@@ -4,13 +4,13 @@ use std::{fs, io::ErrorKind, path::Path, process::ExitCode};
 
 use flate2::read::MultiGzDecoder;
 
-pub use super::compat::lesson::*;
 use super::{
     output::{errln, outln},
     text,
 };
-use crate::{proof::validator, session::MAX_SNAPSHOT_BYTES};
 use lesson::{Lesson, LessonError, parse};
+use proof::validator;
+use session::MAX_SNAPSHOT_BYTES;
 
 /// Validate lesson files
 ///
@@ -75,7 +75,6 @@ fn split_result(result: Result<String, LessonError>) -> (String, Option<LessonEr
 
 /// Loads a lesson, together with its Go programs and the snapshot that its members start from. An error
 /// message starts with the file's name.
-#[doc(hidden)]
 pub fn load(file: &str) -> Result<Lesson, String> {
     let text = text::read_file(file).map_err(|error| format!("{file}: {error:#}"))?;
     let mut lesson = parse(file, &text).map_err(|mistake| format!("{file}:{mistake}"))?;

@@ -6,7 +6,7 @@ use super::{
     exit_code,
     output::{self, outln},
 };
-use crate::proof::linearizability::{self, History, LinearizabilityResult};
+use proof::linearizability::{self, History, LinearizabilityResult};
 
 /// The step limit for a short history. It is far more than any of them needs.
 const SHORT_BUDGET: u64 = 1_000_000;
@@ -29,7 +29,7 @@ pub(super) struct Args {
     #[arg(long, value_name = "N", required = true)]
     histories: Option<u64>,
     /// The first seed
-    #[arg(long, alias = "from", value_name = "SEED", default_value_t = 0)]
+    #[arg(long, value_name = "SEED", default_value_t = 0)]
     first_seed: u64,
     #[command(subcommand)]
     command: Option<Command>,

@@ -7,7 +7,6 @@
 mod args;
 mod bench;
 mod check;
-mod compat;
 pub mod db;
 mod export;
 pub mod faithful;

@@ -3,7 +3,8 @@
 use std::process::ExitCode;
 
 use super::{invalid_input, output::outln, text};
-use crate::{proof::search, session::script::Playback};
+use proof::search;
+use session::script::Playback;
 
 /// Replay a script and check the invariants after every event
 ///

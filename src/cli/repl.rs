@@ -14,16 +14,13 @@ use super::{
     output::{self, errln, outln},
     text::TextLines,
 };
-use crate::{
-    proof::harness::recorded::{
-        Action, CaseRun, CaseSetup, CaseStep, Directive, Outcome, Parser, Player, Runner,
-        StepOutcome,
-    },
-    session::{Refusal, script::unitless_time_warnings},
-    shell::grammar::{is_incomplete_script, split_logical_lines},
-    units::{Micros, strip_ansi_escapes},
-};
 use ctl::job::Output;
+use proof::harness::recorded::{
+    Action, CaseRun, CaseSetup, CaseStep, Directive, Outcome, Parser, Player, Runner, StepOutcome,
+};
+use session::{Refusal, script::unitless_time_warnings};
+use shell::grammar::{is_incomplete_script, split_logical_lines};
+use units::{Micros, strip_ansi_escapes};
 
 const HELP: &str = "\
 Type a command such as etcdctl, sim, goreman or curl. Pipes, files, variables and here-documents

@@ -15,10 +15,8 @@ use super::{
     output::{self, outln},
     text,
 };
-use crate::{
-    proof::harness::recorded::{self, CaseRun},
-    units::Release,
-};
+use proof::harness::recorded::{self, CaseRun};
+use units::Release;
 
 /// Compare the simulator with recordings of real etcd
 ///

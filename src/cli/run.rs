@@ -15,12 +15,10 @@ use super::{
     repl::clean_line,
     text::{self, TextLines},
 };
-use crate::{
-    session::{Input, LineBudget, Refusal, Report, SCRIPT_SHELL, Session},
-    shell::grammar::is_incomplete_script,
-    sim::Config,
-    units::{DEFAULT_WORKING_DIR, Entry, FILES_BYTES_MAX, FileError, Micros, excerpt},
-};
+use session::{Input, LineBudget, Refusal, Report, SCRIPT_SHELL, Session};
+use shell::grammar::is_incomplete_script;
+use sim::Config;
+use units::{DEFAULT_WORKING_DIR, Entry, FILES_BYTES_MAX, FileError, Micros, excerpt};
 
 /// Run commands against a simulated member, using files in a local directory
 ///

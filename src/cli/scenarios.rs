@@ -11,7 +11,7 @@ use super::{
     output::{self, outln},
     text,
 };
-use crate::proof::harness::scenarios;
+use proof::harness::scenarios;
 
 /// Run etcd-io/raft's test data against the simulator's Raft implementation
 #[derive(clap::Args)]

@@ -16,11 +16,11 @@ use super::{
     output::{self, outln},
     record::{Jobs, Worker, WorkerPool, detect_release},
 };
-use crate::proof::harness::{
+use proof::harness::{
     recorded::{self, CaseRun},
     sessions::session,
 };
-use crate::units::Release;
+use units::Release;
 
 /// Compare the simulator with real etcd on random command sequences
 ///
@@ -44,7 +44,7 @@ pub(super) struct Args {
     #[arg(long, value_name = "DIR")]
     bin: Option<String>,
     /// Cache real etcd's output in this directory
-    #[arg(long, alias = "keep", value_name = "DIR")]
+    #[arg(long, value_name = "DIR")]
     cache_dir: Option<PathBuf>,
     #[command(flatten)]
     jobs: Jobs,

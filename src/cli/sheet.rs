@@ -11,13 +11,13 @@ use super::{
     output::{errln, outln},
     text,
 };
-use crate::session::{
+use gradebook::{AnswerKey, Entry, GradeBook, Status, Verdict};
+use lesson::{FILES, base_lesson_name};
+use session::{
     homework::{Homework, is_homework},
     sheet::{Attempt, Experiment, Submission, median},
     task::Task,
 };
-use gradebook::{AnswerKey, Entry, GradeBook, Status, Verdict};
-use lesson::{FILES, base_lesson_name};
 
 /// The snapshot that the control plane starts from in challenges.
 const DATABASE: &[u8] = include_bytes!("../app/lesson/src/course/shop.db.gz");

@@ -9,10 +9,8 @@ use std::{
 
 use anyhow::{Result, bail};
 
-use crate::{
-    session::{MAX_SNAPSHOT_BYTES, Session, script::Playback},
-    units::{decode_text_file, strip_ansi_escapes},
-};
+use session::{MAX_SNAPSHOT_BYTES, Session, script::Playback};
+use units::{decode_text_file, strip_ansi_escapes};
 
 /// The size limit of an article, a lesson, a shell script or a submission. It is also the app's.
 pub(super) const MAX_TEXT_BYTES: u64 = 16 << 20;

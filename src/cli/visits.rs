@@ -8,7 +8,7 @@ use super::{
     exit_code,
     output::{self, errln, outln},
 };
-use crate::proof::harness::visits::{CheckedSession, check};
+use proof::harness::visits::{CheckedSession, check};
 
 /// Check that rewinding or replaying a random session reproduces its original state
 #[derive(clap::Args)]
@@ -21,10 +21,10 @@ pub(super) struct Args {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
     seeds: u64,
     /// The first seed
-    #[arg(long, alias = "from", value_name = "SEED", default_value_t = 0)]
+    #[arg(long, value_name = "SEED", default_value_t = 0)]
     first_seed: u64,
     /// The number of members, from 1 to 7. By default, it is chosen at random for each seed
-    #[arg(long, alias = "nodes", value_name = "N", value_parser = members_parser())]
+    #[arg(long, value_name = "N", value_parser = members_parser())]
     members: Option<u32>,
     /// Print each session and its state hashes as a line of JSON, for the browser tests
     #[arg(long)]
@@ -61,7 +61,7 @@ pub(super) fn run(args: &Args) -> ExitCode {
 }
 
 fn json_line(seed: u64, session: &CheckedSession) -> String {
-    let moment = |moment: &crate::proof::harness::visits::Moment| {
+    let moment = |moment: &proof::harness::visits::Moment| {
         serde_json::json!({
             "branch": moment.branch,
             "time": moment.at.stamp.time.0,

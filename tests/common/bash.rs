@@ -1,10 +1,8 @@
 //! Runs a script in the simulated shell and formats its output like the recordings of real bash.
 
-use etcdscope::{
-    session::{FIRST_SHELL, Refusal, Session},
-    shell::grammar::is_incomplete_script,
-    units::Micros,
-};
+use session::{FIRST_SHELL, Refusal, Session};
+use shell::grammar::is_incomplete_script;
+use units::Micros;
 
 /// Runs one command and waits up to 3 seconds of virtual time for it. Returns its stdout and exit
 /// status.

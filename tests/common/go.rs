@@ -2,11 +2,9 @@
 
 use std::{collections::VecDeque, fs, path::PathBuf};
 
-use etcdscope::{
-    session::{Input, Report, Session, commands::Notice},
-    sim::Config,
-    units::{Micros, Release},
-};
+use session::{Input, Report, Session, commands::Notice};
+use sim::Config;
+use units::{Micros, Release};
 
 pub(crate) fn programs_dir() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/data/goprograms")

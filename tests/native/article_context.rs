@@ -1,7 +1,8 @@
 //! An author has more than the article shows: earlier runs, idle time, an application, and containers.
 //! The checker doesn't blame the article for those, and still finds its mistakes.
 
-use etcdscope::{article::Article, units::Release};
+use article::Article;
+use units::Release;
 
 use crate::{article_conventions::results, articles::check_article, cli::workspace::Workspace};
 

@@ -1,10 +1,8 @@
 //! The checker blames an article only for its own mistakes, and passes no command that did nothing.
 
-use etcdscope::{
-    article::Verdict,
-    paste::{PieceKind, parse_paste},
-    units::Release,
-};
+use article::Verdict;
+use paste::{PieceKind, parse_paste};
+use units::Release;
 
 use crate::articles::check_article;
 

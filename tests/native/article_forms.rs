@@ -1,6 +1,7 @@
 //! The ways in which public tutorials write down a terminal session.
 
-use etcdscope::{article::Article, paste::find_addresses};
+use article::Article;
+use paste::find_addresses;
 
 use crate::{article_certainty::report, article_conventions::results};
 

@@ -3,10 +3,8 @@
 
 use std::{fs, path::PathBuf};
 
-use etcdscope::{
-    article::{Article, ArticleChecker, Verdict},
-    units::{Release, Rng},
-};
+use article::{Article, ArticleChecker, Verdict};
+use units::{Release, Rng};
 
 pub(crate) fn read_repo_file(path: &str) -> String {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(path);

@@ -1,11 +1,9 @@
 //! Tests for the I/O of Go programs apart from etcd: reading stdin, handling signals, and sharing
 //! the session's files with the shell.
 
-use etcdscope::{
-    session::{Input, Report, Seek, Session},
-    sim::Config,
-    units::Micros,
-};
+use session::{Input, Report, Seek, Session};
+use sim::Config;
+use units::Micros;
 
 /// Creates a session with the given program in `main.go`.
 fn session_with_program(program: &str) -> Session {

@@ -2,10 +2,8 @@
 
 use std::{fs, io::Write as _, path::Path};
 
-use etcdscope::{
-    cli::db::told,
-    database::{Archive, ArchiveUnpacker, UnpackEvent},
-};
+use database::{Archive, ArchiveUnpacker, UnpackEvent};
+use etcdscope::cli::db::told;
 
 const FIXTURE_DIR: &str = "tests/data/snapshots/";
 

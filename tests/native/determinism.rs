@@ -1,11 +1,9 @@
 //! Tests that a timed script always ends in the same state, regardless of the steps in which time
 //! advances.
 
-use etcdscope::{
-    proof::harness::timed::{Line, advance_in_one_step, parse, run_script},
-    session::Session,
-    units::{Micros, Rng},
-};
+use proof::harness::timed::{Line, advance_in_one_step, parse, run_script};
+use session::Session;
+use units::{Micros, Rng};
 
 const SCRIPT: &str = include_str!("../scripts/hash.txt");
 

@@ -4,11 +4,9 @@
 
 use std::{env, fmt::Write, fs, path::Path};
 
-use etcdscope::{
-    session::{Session, link, script::Playback},
-    units::StateHash,
-};
 use miniz_oxide::inflate::decompress_to_vec;
+use session::{Session, link, script::Playback};
+use units::StateHash;
 
 /// The file with the expected hashes of each saved session. It is not an insta snapshot, because
 /// the engine's edition number, which identifies its replay behavior, is a hash of this file's

@@ -1,14 +1,12 @@
 //! Tests that a session exported as a shell script or Go program reproduces the session's store.
 //! `scripts/check-exports` checks the same against real etcd.
 
-use etcdscope::{
-    export::{PageStrings, Strings},
-    goprogram::format_source,
-    proof::{harness::visits::check, lessons},
-    session::{Input, Session, lesson, view::ExportError},
-    sim::Config,
-    units::Micros,
-};
+use export::{PageStrings, Strings};
+use goprogram::format_source;
+use proof::{harness::visits::check, validator};
+use session::{Input, Session, view::ExportError};
+use sim::Config;
+use units::Micros;
 
 use crate::tier::by_tier;
 
@@ -116,7 +114,7 @@ fn exported_lessons_reproduce_the_store() {
         let lesson = lesson::parse(name, &text).expect("the lesson parses");
         assert_exports_reproduce_store(
             name,
-            &lessons::check_main_solution(&lesson).expect("the reference solution passes"),
+            &validator::check_main_solution(&lesson).expect("the reference solution passes"),
         );
     }
 }

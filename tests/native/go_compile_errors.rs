@@ -1,10 +1,8 @@
 //! Tests that Go compile errors match those of the real Go compiler, and that unsupported features
 //! are reported as unsupported.
 
-use etcdscope::{
-    gocompiler::{compile, package_loader},
-    units::Release,
-};
+use gocompiler::{compile, package_loader};
+use units::Release;
 
 use crate::common::go::{read_fixture, run_program};
 

@@ -1,14 +1,12 @@
 //! Go programs: resource limits, stepping and time travel. `tests/recorded` compares their output
 //! with compiled Go.
 
-use etcdscope::{
-    goprogram::SAMPLES,
-    session::{
-        Seek, Session,
-        view::{GoRun, NextLine},
-    },
-    units::{Micros, Release},
+use goprogram::SAMPLES;
+use session::{
+    Seek, Session,
+    view::{GoRun, NextLine},
 };
+use units::{Micros, Release};
 
 use crate::common::go::{advance_time_ms, read_fixture, run_program, start_program};
 

@@ -9,7 +9,7 @@ use std::{
     process::{Command, Stdio},
 };
 
-use etcdscope::goprogram::{Highlight, SAMPLES, format_source, highlight};
+use goprogram::{Highlight, SAMPLES, format_source, highlight};
 
 fn programs_dir() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/data/goprograms")

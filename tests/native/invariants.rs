@@ -3,17 +3,15 @@
 
 use std::fs;
 
-use etcdscope::{
-    etcd::api::{self, Request},
-    proof::{
-        checkers::{Checker, Invariant, Violation},
-        search::{Options, Run, Search, plan, play, script},
-    },
-    raft::{Role, Rules},
-    session::Session,
-    sim::{Config, Fault, Happened, LinkFault, Node, Owner, ProcessFault, World},
-    units::{Index, Micros},
+use etcd::api::{self, Request};
+use proof::{
+    checkers::{Checker, Invariant, Violation},
+    search::{Options, Run, Search, plan, play, script},
 };
+use raft::{Role, Rules};
+use session::Session;
+use sim::{Config, Fault, Happened, LinkFault, Node, Owner, ProcessFault, World};
+use units::{Index, Micros};
 
 use crate::tier::by_tier;
 
@@ -244,8 +242,11 @@ fn script_of_a_random_run_replays_to_the_same_state() {
         run.run_to_end().expect("the run violates no invariant");
         let script = script::write(&plan.config, run.performed_actions(), plan.end, &[]);
         let session = Session::from_script(&script).expect("the script can be played");
-        let mut replayed =
-            Run::new(script::read(&script).expect("the checker can replay the script"));
+        let mut replayed = Run::new(
+            script::parse(&script)
+                .expect("the checker can replay the script")
+                .0,
+        );
         replayed
             .run_to_end()
             .expect("the run violates no invariant");

@@ -5,11 +5,9 @@
 use std::fs;
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use etcdscope::{
-    etcd::{api::KeyValue, backend::Image},
-    kubernetes::{
-        Stored, decode_stored_value, parse_object_key, renewed_at, to_yaml, unknown_fields,
-    },
+use etcd::{api::KeyValue, backend::Image};
+use kubernetes::{
+    Stored, decode_stored_value, parse_object_key, renewed_at, to_yaml, unknown_fields,
 };
 use prost::Message;
 use serde_json::Value;

@@ -2,13 +2,11 @@
 //! brute-force search.
 
 use bytes::Bytes;
-use etcdscope::{
-    proof::linearizability::{
-        History, LinearizabilityResult, Op, OpId, OpResponse, Outcome, Pair, is_linearizable,
-        random_long_history, random_short_history,
-    },
-    units::Micros,
+use proof::linearizability::{
+    History, LinearizabilityResult, Op, OpId, OpResponse, Outcome, Pair, is_linearizable,
+    random_long_history, random_short_history,
 };
+use units::Micros;
 
 const SEARCH_BUDGET: u64 = 1_000_000;
 

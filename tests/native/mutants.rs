@@ -3,7 +3,7 @@
 
 use std::{fs, path::PathBuf};
 
-use etcdscope::proof::search::{FuzzAction, Mutant, Run, play, script};
+use proof::search::{FuzzAction, Mutant, Run, play, script};
 use units::Say as _;
 
 /// A saved counterexample: the name of the disabled rule, the invariant that it violates, and its
@@ -93,7 +93,9 @@ fn each_counterexample_violates_its_invariant_with_the_rule_disabled() {
 fn no_counterexample_violates_anything_with_the_rule_enabled() {
     for Counterexample { name, text, .. } in load_counterexamples() {
         let mutant = Mutant::find_by_name(&name).expect("a counterexample is named after its rule");
-        let mut plan = script::read(&text).expect("a saved counterexample is a valid script");
+        let mut plan = script::parse(&text)
+            .expect("a saved counterexample is a valid script")
+            .0;
         mutant.set_rule_disabled(&mut plan.config, false);
         assert_eq!(Run::new(plan).run_to_end().err(), None, "{name}");
     }
@@ -108,7 +110,9 @@ fn every_line_of_a_counterexample_is_necessary() {
         text,
     } in load_counterexamples()
     {
-        let plan = script::read(&text).expect("a saved counterexample is a valid script");
+        let plan = script::parse(&text)
+            .expect("a saved counterexample is a valid script")
+            .0;
         for index in 0..plan.acts.len() {
             let mut shorter = plan.clone();
             let (_, act) = shorter.acts.remove(index);

@@ -3,13 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use etcdscope::{
-    raft::{
-        Body, Config, Configuration, Entry, EntryKind, HardState, Input, Log, Message, Proposal,
-        Raft, ReadContext, ReadState, Recovered, Role, Rules,
-    },
-    units::{Index, NodeId, Term},
+use raft::{
+    Body, Config, Configuration, Entry, EntryKind, HardState, Input, Log, Message, Proposal, Raft,
+    ReadContext, ReadState, Recovered, Role, Rules,
 };
+use units::{Index, NodeId, Term};
 
 /// A group of Raft members for tests. Disk writes complete immediately, and messages arrive
 /// immediately unless the sender or receiver is isolated (listed in `cut_off`).

@@ -2,10 +2,8 @@
 
 use std::{collections::BTreeSet, fs, path::PathBuf};
 
-use etcdscope::{
-    proof::harness::scenarios::scenario::{ScenarioOutcome, run_scenario},
-    raft::Decision,
-};
+use proof::harness::scenarios::scenario::{ScenarioOutcome, run_scenario};
+use raft::Decision;
 
 fn load_scenarios(name: &str) -> Vec<(String, String)> {
     let dir = PathBuf::from(env!("CARGO_MANIFEST_DIR"))

@@ -1,7 +1,7 @@
 //! Tests that random sessions reach the same state after time travel and after replay from each of
 //! their saved forms.
 
-use etcdscope::proof::harness::visits::{check, check_determinism_with_script_transform};
+use proof::harness::visits::{check, check_determinism_with_script_transform};
 
 /// The number of random sessions to check. `etcdscope time-travel --seeds 300` runs the full check.
 const SEED_COUNT: u64 = 15;

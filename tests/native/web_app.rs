@@ -3,10 +3,7 @@
 //! English accessible names and test IDs are a public interface: browser tests and embedders use
 //! them.
 
-use etcdscope::{
-    session::{Input, Session},
-    units::Micros,
-};
+use session::{Input, Session};
 use ui::views::app::{App, Props};
 use ui_base::{
     i18n::Language,
@@ -14,6 +11,7 @@ use ui_base::{
     prefs::{Prefs, Theme},
 };
 use ui_host::host::Host;
+use units::Micros;
 
 /// Renders the web app for `session` in `language`, and returns the HTML.
 fn render_session(session: Session, language: Language) -> String {

@@ -6,12 +6,10 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
-use etcdscope::{
-    cli::{faithful, goldens},
-    proof::harness::recorded::{Case, CaseRun, check},
-    units::Release,
-};
+use etcdscope::cli::{faithful, goldens};
 use libtest_mimic::Trial;
+use proof::harness::recorded::{Case, CaseRun, check};
+use units::Release;
 
 use crate::{file_stem, find_test_files, read, repository_root, trial_from_fn};
 

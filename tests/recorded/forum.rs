@@ -3,12 +3,10 @@
 
 use std::path::Path;
 
-use etcdscope::{
-    paste::PieceKind,
-    proof::harness::recorded::{Action, Case},
-    units::Release,
-};
 use libtest_mimic::Trial;
+use paste::PieceKind;
+use proof::harness::recorded::{Action, Case};
+use units::Release;
 
 use crate::{
     conformance::Recording, file_stem, find_test_files, read, repository_root, trial_from_fn,

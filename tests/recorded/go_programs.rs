@@ -1,8 +1,9 @@
 //! Checks that Go programs print the same output in the simulator as they did when compiled by Go
 //! and run against real etcd.
 
-use etcdscope::{goprogram::SAMPLES, units::Release};
+use goprogram::SAMPLES;
 use libtest_mimic::Trial;
+use units::Release;
 
 use crate::{
     assert_same_output,

@@ -6,10 +6,8 @@
 
 use std::path::Path;
 
-use etcdscope::proof::harness::recorded::{
-    Action, Case, Directive, Rules, diff_transcripts, transcript,
-};
 use libtest_mimic::Trial;
+use proof::harness::recorded::{Action, Case, Directive, Rules, diff_transcripts, transcript};
 
 use crate::{file_stem, find_test_files, read, repository_root, trial_from_fn};
 

@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
-use etcdscope::proof::harness::scenarios::scenario::run_scenario;
 use libtest_mimic::Trial;
+use proof::harness::scenarios::scenario::run_scenario;
 
 use crate::{file_stem, find_test_files, read, trial_from_fn};
 

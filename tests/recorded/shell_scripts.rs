@@ -3,8 +3,9 @@
 
 use std::path::PathBuf;
 
-use etcdscope::{session::Session, sim::Config};
 use libtest_mimic::Trial;
+use session::Session;
+use sim::Config;
 
 use crate::{
     assert_same_output, common::bash::run_script, file_stem, find_test_files, read, trial_from_fn,

@@ -78,7 +78,7 @@ test("each script runs only its own steps, unless another is named", (context) =
   const stepsOf = (options) => run(context, options).output.match(/(?<=: --- )\w+/g);
   assert.deepEqual(stepsOf({ args: ["full"] }), ["unit", "build", "browser", "api"]);
   assert.deepEqual(stepsOf({ script: "lint" }), ["fmt", "clippy"]);
-  assert.deepEqual(stepsOf({ args: ["clippy", "rooms"] }), ["clippy", "unit"]);
+  assert.deepEqual(stepsOf({ args: ["clippy", "unit"] }), ["clippy", "unit"]);
 });
 
 test("a step that runs no tests fails", (context) => {

@@ -2,7 +2,7 @@
 
 use anyhow::{Result, bail};
 
-use crate::database::Sort;
+use database::Sort;
 
 /// Inspect a real etcd snapshot or data directory
 ///
@@ -60,7 +60,7 @@ pub(in crate::cli) struct Args {
     #[arg(long, value_name = "ORDER", help_heading = "Lists")]
     sort: Option<SortOrder>,
     /// Print at most N rows. The default is 20, except for `--deleted --apply` and some JSON lists
-    #[arg(long, alias = "most", value_name = "N", help_heading = "Lists")]
+    #[arg(long, value_name = "N", help_heading = "Lists")]
     pub(super) limit: Option<u64>,
 
     /// Print the object as it was at this revision, or its last value if it was deleted by then
@@ -86,7 +86,6 @@ enum SortOrder {
     /// The total number of writes
     Writes,
     /// Writes per hour
-    #[value(alias = "pace")]
     Rate,
     /// Alphabetical order
     Name,
@@ -142,7 +141,7 @@ impl Args {
         selected.map_or(View::Report, |(_, view)| view)
     }
 
-    /// Returns NAME and the namespace, in the syntax of [`crate::kubernetes::Filter`].
+    /// Returns NAME and the namespace, in the syntax of [`kubernetes::Filter`].
     pub(super) fn filter(&self) -> String {
         let mut words = self.words.clone();
         words.extend(self.namespace.iter().map(|name| format!("-n {name}")));

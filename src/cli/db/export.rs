@@ -3,7 +3,7 @@
 use anyhow::{Result, bail};
 
 use super::{Told, args::Args, as_json, open::Database};
-use crate::database::{Note, Query, QueryResult};
+use database::{Note, Query, QueryResult};
 
 /// The number of objects read per query. It limits how much of the file is held in memory.
 const OBJECTS_PER_BATCH: usize = 64;

@@ -7,14 +7,12 @@ use super::{
     as_json,
     open::Database,
 };
-use crate::{
-    database::{
-        DeletedRow, KeyRow, LeaseRow, Query, QueryResult, Write, WriterRow,
-        figures::{format_count, moment},
-        text::{describe_rate_period, format_total_writes, key_name, table},
-    },
-    units::Speech,
+use database::{
+    DeletedRow, KeyRow, LeaseRow, Query, QueryResult, Write, WriterRow,
+    figures::{format_count, moment},
+    text::{describe_rate_period, format_total_writes, key_name, table},
 };
+use units::Speech;
 
 /// The default for `--limit`.
 pub(super) const DEFAULT_ROW_LIMIT: u64 = 20;

@@ -15,10 +15,8 @@ use serde::Serialize;
 pub(super) use self::args::Args;
 use self::{args::View, open::Database};
 use super::{USAGE_ERROR, output};
-use crate::{
-    database::{Damage, NoDatabase, compare, text},
-    units::Speech,
-};
+use database::{Damage, NoDatabase, compare, text};
+use units::Speech;
 
 /// The output of a `db` command.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

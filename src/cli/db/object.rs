@@ -10,14 +10,12 @@ use super::{
     lists::{self, DEFAULT_ROW_LIMIT},
     open::Database,
 };
-use crate::{
-    database::{
-        DecodedValue, Note, Query, QueryResult, Sort, Version,
-        figures::{format_count, moment},
-        yaml_comment,
-    },
-    kubernetes::{Change, Filter},
+use database::{
+    DecodedValue, Note, Query, QueryResult, Sort, Version,
+    figures::{format_count, moment},
+    yaml_comment,
 };
+use kubernetes::{Change, Filter};
 
 /// The maximum number of names that are listed when several match.
 const MAX_LISTED_NAMES: usize = 10;

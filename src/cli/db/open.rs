@@ -11,13 +11,11 @@ use anyhow::{Context as _, Result, bail};
 use bytes::Bytes;
 use indicatif::ProgressBar;
 
-use crate::{
-    cli::output,
-    database::{
-        Archive, ArchiveUnpacker, ByteRange, DatabaseReader, Digest, FileKind, MAX_FILE_BYTES,
-        MissingBytes, NoDatabase, PartialFile, SelectedFiles, Stage, Tail, UnpackEvent, kind,
-        select_files,
-    },
+use crate::cli::output;
+use database::{
+    Archive, ArchiveUnpacker, ByteRange, DatabaseReader, Digest, FileKind, MAX_FILE_BYTES,
+    MissingBytes, NoDatabase, PartialFile, SelectedFiles, Stage, Tail, UnpackEvent, kind,
+    select_files,
 };
 
 /// An open etcd database file, which is read on demand, and its member's WAL files.

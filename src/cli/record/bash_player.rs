@@ -8,13 +8,11 @@ use super::{
     process::{CapturedProcess, poll_until, sleep},
     real_cluster::{RealCluster, WATCH_REGISTRATION_TIMEOUT, to_duration},
 };
-use crate::{
-    ctl::job::Signal,
-    proof::harness::recorded::{
-        BACKGROUND_OUTPUT_WAIT, Line, NodeAction, Outcome, Output, Player, STEP_TIMEOUT,
-    },
-    units::Micros,
+use ctl::job::Signal;
+use proof::harness::recorded::{
+    BACKGROUND_OUTPUT_WAIT, Line, NodeAction, Outcome, Output, Player, STEP_TIMEOUT,
 };
+use units::Micros;
 
 /// The name of the terminal that runs foreground commands.
 const FOREGROUND_TERMINAL: &str = "front";

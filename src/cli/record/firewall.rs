@@ -16,7 +16,7 @@ use std::{
 
 use anyhow::{Context as _, Result, bail};
 
-use crate::proof::harness::recorded::CutLinks;
+use proof::harness::recorded::CutLinks;
 
 const TABLE: &str = "ip etcdscope";
 

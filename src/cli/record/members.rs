@@ -17,7 +17,7 @@ use super::{
     http::{send_request, send_request_as_root},
     process::{poll_until, send_signal, sleep},
 };
-use crate::proof::harness::recorded::{
+use proof::harness::recorded::{
     CaseSetup, CutLinks, GRACEFUL_STOP_TIMEOUT, NodeAction, STALLED_MESSAGE_WAIT,
     START_WAIT_DURING_CUT,
 };

@@ -26,10 +26,8 @@ use super::{
     replay::find_cases,
     text,
 };
-use crate::{
-    proof::harness::recorded::{diff_transcripts, transcript},
-    units::Release,
-};
+use proof::harness::recorded::{diff_transcripts, transcript};
+use units::Release;
 
 /// Record real etcd's output for conformance cases
 ///

@@ -11,7 +11,8 @@ use std::{
     time::{Duration, Instant},
 };
 
-use crate::{ctl::job::Signal, proof::harness::recorded::Output};
+use ctl::job::Signal;
+use proof::harness::recorded::Output;
 
 /// The delay between attempts in `poll_until`.
 pub(super) const POLL_INTERVAL: Duration = Duration::from_micros(500);

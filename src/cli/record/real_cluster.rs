@@ -16,13 +16,11 @@ use super::{
     members::MemberProcesses,
     process::{CapturedProcess, poll_until, sleep},
 };
-use crate::{
-    ctl::job::Signal,
-    proof::harness::recorded::{
-        CaseSetup, Line, NodeAction, Outcome, Output, Player, ROOT_USER_FLAG, STEP_TIMEOUT,
-    },
-    units::Micros,
+use ctl::job::Signal;
+use proof::harness::recorded::{
+    CaseSetup, Line, NodeAction, Outcome, Output, Player, ROOT_USER_FLAG, STEP_TIMEOUT,
 };
+use units::Micros;
 
 /// The time allowed for a new watch to be registered on a member.
 pub(super) const WATCH_REGISTRATION_TIMEOUT: Duration = Duration::from_secs(3);

@@ -15,7 +15,7 @@ use std::{
 use anyhow::{Context as _, Result, anyhow, bail};
 
 use super::{bash_player::BashPlayer, real_cluster::RealCluster};
-use crate::proof::harness::recorded::{self, Action, Case};
+use proof::harness::recorded::{self, Action, Case};
 
 /// The hidden subcommand with which this binary runs itself inside a sandbox.
 pub(in crate::cli) const SANDBOX_SUBCOMMAND: &str = "record-inside";

@@ -32,7 +32,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=7))]
     pub(crate) members: Option<u32>,
     /// Cluster settings, separated by spaces, such as 'release=3.5 pre-vote=false'
-    #[arg(long, alias = "world")]
+    #[arg(long)]
     pub(crate) settings: Option<String>,
     /// The random seed, which determines network delays and the first leader
     #[arg(long, value_name = "N")]
@@ -44,33 +44,23 @@ pub(crate) struct Args {
     pub(crate) ports: Vec<u16>,
     /// The port of the control API, which runs commands such as `sim kill infra1`. 0 picks a free
     /// port
-    #[arg(long, alias = "control", value_name = "PORT", default_value_t = 2378)]
+    #[arg(long, value_name = "PORT", default_value_t = 2378)]
     pub(crate) control_port: u16,
     /// On SIGINT or SIGTERM, save a recording of the session to this file. The web app can open it.
     /// An existing file is replaced only if it is a recording
-    #[arg(long, alias = "visit", value_name = "FILE")]
+    #[arg(long, value_name = "FILE")]
     pub(crate) record: Option<PathBuf>,
 
     /// The port on which the web app is served
-    #[arg(long, alias = "page", value_name = "PORT", default_value_t = 2377)]
+    #[arg(long, value_name = "PORT", default_value_t = 2377)]
     #[arg(help_heading = "Browser mode")]
     pub(crate) app_port: u16,
     /// The directory with the built web app. By default, the server looks for `./dist`, then for
     /// the app that was installed with it
-    #[arg(
-        long,
-        alias = "files",
-        value_name = "DIR",
-        help_heading = "Browser mode"
-    )]
+    #[arg(long, value_name = "DIR", help_heading = "Browser mode")]
     pub(crate) app_dir: Option<PathBuf>,
     /// The public URL of the web app, used as the base URL of share links
-    #[arg(
-        long,
-        alias = "published",
-        value_name = "URL",
-        help_heading = "Browser mode"
-    )]
+    #[arg(long, value_name = "URL", help_heading = "Browser mode")]
     pub(crate) public_url: Option<String>,
 
     #[command(flatten)]

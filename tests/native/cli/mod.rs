@@ -3,7 +3,6 @@
 mod go;
 mod limits;
 mod overwriting;
-mod released;
 pub(crate) mod workspace;
 
 use etcdscope::cli;

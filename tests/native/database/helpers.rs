@@ -8,16 +8,14 @@ use std::{
 };
 
 use bytes::Bytes;
-use etcdscope::{
-    cli::db::{Told, told},
-    etcd::{
-        api::KeyValue,
-        backend::{Bucket, Buckets, encode_database, revision_key},
-    },
-    units::{Revision, wire::put_varint},
+use etcd::{
+    api::KeyValue,
+    backend::{Bucket, Buckets, encode_database, revision_key},
 };
+use etcdscope::cli::db::{Told, told};
 use prost::Message as _;
 use serde_json::Value;
+use units::{Revision, wire::put_varint};
 
 /// A temporary file that is removed when dropped.
 pub(super) struct TempFile(pub(super) PathBuf);

@@ -10,9 +10,7 @@ mod values;
 mod verdicts;
 
 use bytes::Bytes;
-use etcdscope::database::{
-    ByteRange, DatabaseReader, MissingBytes, PartialFile, Report, SpaceUsage, Stage,
-};
+use database::{ByteRange, DatabaseReader, MissingBytes, PartialFile, Report, SpaceUsage, Stage};
 
 /// Asserts that the space categories in `report` add up to the file size.
 fn assert_space_sums_to_file_size(report: &Report) {
@@ -75,6 +73,6 @@ impl ChunkedFile {
 }
 
 /// Reads a whole file, and returns its report.
-pub(crate) fn report_of(file: Bytes) -> etcdscope::database::Report {
+pub(crate) fn report_of(file: Bytes) -> database::Report {
     ChunkedFile::new(file).read_completely().report()
 }

@@ -1,14 +1,12 @@
 //! Tests on real database files. Reports on intact files must match what etcd's own packages
 //! report, and reports on damaged files must show what is still readable.
 
-use etcdscope::{
-    database::{
-        Damage, DatabaseReader, Digest, Group, KeyRow, LeaseRow, Query, QueryResult, Report, Sort,
-        SpaceUsage, Write, figures::moment,
-    },
-    units::Rng,
+use database::{
+    Damage, DatabaseReader, Digest, Group, KeyRow, LeaseRow, Query, QueryResult, Report, Sort,
+    SpaceUsage, Write, figures::moment,
 };
 use serde_json::Value;
+use units::Rng;
 
 use super::{ChunkedFile, assert_space_sums_to_file_size};
 use crate::snapshot_fixtures::{decompress_fixture, intact_databases};

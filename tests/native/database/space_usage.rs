@@ -1,7 +1,7 @@
 //! Tests that the database report identifies what uses the space, how often keys were written, and
 //! by which clients.
 
-use etcdscope::database::select_files;
+use database::select_files;
 use serde_json::{Value, json};
 
 use super::helpers::{

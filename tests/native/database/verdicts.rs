@@ -1,12 +1,10 @@
 //! The report must not reassure or advise beyond what the file shows.
 
 use bytes::Bytes;
-use etcdscope::{
-    database::{Advice, Report, text},
-    etcd::backend::Bucket,
-    units::Speech,
-};
+use database::{Advice, Report, text};
+use etcd::backend::Bucket;
 use sha2::{Digest as _, Sha256};
+use units::Speech;
 
 use super::helpers::{DatabaseBuilder, TempFile, run_db, varint_field};
 use crate::tier::by_tier;

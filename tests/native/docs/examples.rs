@@ -11,13 +11,11 @@
 
 use std::{collections::BTreeMap, path::Path};
 
-use etcdscope::{
-    cli,
-    session::{Input, Session, Status, script},
-    shell::grammar::is_incomplete_script,
-    units::Micros,
-};
+use etcdscope::cli;
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
+use session::{Input, Session, Status, script};
+use shell::grammar::is_incomplete_script;
+use units::Micros;
 
 use super::{Page, assert_none, pages};
 use crate::cli::workspace::{Output, Workspace};
@@ -70,10 +68,7 @@ fn split_block(info: &str, text: &str) -> Vec<Example> {
 }
 
 fn is_incomplete(command: &str) -> bool {
-    is_incomplete_script(command)
-        || etcdscope::shell::grammar::split_logical_lines(command)
-            .1
-            .is_some()
+    is_incomplete_script(command) || shell::grammar::split_logical_lines(command).1.is_some()
 }
 
 fn run_in_simulator(session: &mut Session, command: &str) -> Output {

@@ -3,8 +3,8 @@
 
 use std::{cell::RefCell, rc::Rc};
 
-use etcdscope::{session::view::Landmark, units::Micros};
 use playground_logic::Command;
+use session::view::Landmark;
 use ui_base::{
     command::{InspectorTab, LayoutCommand, PanelId, Splitter, UiCommand},
     platform::route::Mode,
@@ -17,6 +17,7 @@ use ui_host::{
     },
     host::{GuideControls, Ownership, Session},
 };
+use units::Micros;
 use yew::Callback;
 
 use super::user::User;

@@ -1,6 +1,6 @@
 //! How the playground chooses a shell and its endpoints for the user's commands.
 
-use etcdscope::session::Session;
+use session::Session;
 use ui_base::platform::route::Mode;
 use units::Micros;
 

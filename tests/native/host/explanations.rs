@@ -1,6 +1,6 @@
 //! Tests for *Why?*: where it is offered, what it opens, and what closes it.
 
-use etcdscope::session::Seek;
+use session::Seek;
 use ui_base::{
     command::{ExplanationPath, UiCommand},
     i18n::Language,

@@ -1,6 +1,6 @@
 //! Tests for a lesson's screen: its clock, questions and tasks, and the reader's own commands.
 
-use etcdscope::session::play::Player;
+use session::play::Player;
 use ui_base::platform::route::Mode;
 use ui_host::host::Session;
 use units::Micros;
@@ -69,7 +69,7 @@ fn step_that_only_asks_is_not_skipped_and_keeps_its_explanation_until_it_is_answ
     let put = |key| format!("step\ntitle Put\n$ put {key} 1\nexpect put {key}\n");
     let text = format!("format 8\ntitle T\n{ask}{}{ask}{}{ask}", put("a"), put("b"));
     let lesson = lesson::parse("lesson", &text).expect("the lesson parses");
-    assert_eq!(etcdscope::proof::validator::validate(&lesson).err(), None);
+    assert_eq!(proof::validator::validate(&lesson).err(), None);
     let old = lesson::parse("lesson", &text.replace("format 8", "format 7"));
     assert_eq!(
         old.err().map(|error| error.wrong),

@@ -1,6 +1,6 @@
 //! Tests for what the store and cluster diagrams show in a running app.
 
-use etcdscope::session::task::Task;
+use session::task::Task;
 use ui_base::platform::route::Mode;
 use ui_host::host::Input;
 use units::Micros;

@@ -1,11 +1,11 @@
 //! Tests for where the app shows the selection's details.
 
-use etcdscope::units::Micros;
 use playground_logic::Subject;
 use ui_base::{
     command::{InspectorTab, LayoutCommand, UiCommand},
     platform::route::Mode,
 };
+use units::Micros;
 
 use super::user::User;
 

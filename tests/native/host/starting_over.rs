@@ -1,7 +1,7 @@
 //! Tests for *Start over* and scenes, and for undoing them.
 
-use etcdscope::session::script::parse_new_settings;
 use playground_logic::scene::PlaygroundScene;
+use session::script::parse_new_settings;
 
 use super::user::User;
 

@@ -1,7 +1,7 @@
 //! Tests that the tour, lessons, shared links and the playground each keep their own session.
 
-use etcdscope::session::play::Player;
 use futures::executor::block_on;
+use session::play::Player;
 use ui_base::{i18n::Language, platform::route::Mode};
 use ui_features::{
     link_notice::switch_session_label,

@@ -2,8 +2,8 @@
 
 use std::ops::Deref;
 
-use etcdscope::session::{Report, play, view::ShellState};
 use lesson::{Lesson, parse};
+use session::{Report, play, view::ShellState};
 use ui::views::app::{App, Props};
 use ui_base::{
     i18n::Language,

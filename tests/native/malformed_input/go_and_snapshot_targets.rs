@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use etcdscope::session::Input;
+use session::Input;
 
 use super::targets::{FuzzTarget, populated_session, run_command, run_command_in_shell};
 

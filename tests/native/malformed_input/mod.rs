@@ -19,8 +19,9 @@ use std::{
     time::{Duration, Instant},
 };
 
-use etcdscope::{session::Session, units::StateHash};
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestError, TestRng, TestRunner};
+use session::Session;
+use units::StateHash;
 
 use targets::{FuzzTarget, TARGETS};
 

@@ -2,11 +2,9 @@
 
 use std::sync::OnceLock;
 
-use etcdscope::{
-    session::{Session, Status, link, script, script::Playback},
-    sim::Config,
-    units::{Micros, Release},
-};
+use session::{Session, Status, link, script, script::Playback};
+use sim::Config;
+use units::{Micros, Release};
 
 /// The maximum number of events to replay from a fuzzed session script.
 const EVENTS_MAX: u64 = 2_000;

@@ -1,13 +1,11 @@
 //! Detects whether an operation that Raft had rejected takes effect after the rejection's cause is
 //! removed.
 
-use etcdscope::{
-    raft::{
-        Body, ChangeRefusal, Decision, Ignored, Input, Message, ProposalRefusal, Raft, ReadWait,
-        Role, TransferRefusal,
-    },
-    units::NodeId,
+use raft::{
+    Body, ChangeRefusal, Decision, Ignored, Input, Message, ProposalRefusal, Raft, ReadWait, Role,
+    TransferRefusal,
 };
+use units::NodeId;
 
 use super::helpers::{message_mut, outgoing_messages};
 

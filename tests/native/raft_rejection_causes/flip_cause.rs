@@ -1,14 +1,12 @@
 //! Builds the counterfactual for each Raft rejection: the same member and input, with only the
 //! stated cause of the rejection removed.
 
-use etcdscope::{
-    raft::{
-        AppendDone, Body, CampaignRefusal, ChangeKind, ChangeRefusal, ConfChange, Config, Decision,
-        Ignored, Input, Message, ProgressState::Replicate, ProposalRefusal, Raft, ReadOnly,
-        ReadRound, ReadWait, Role, SnapshotRefusal, TransferAbort, TransferRefusal, VoteRefusal,
-    },
-    units::{Index, NodeId},
+use raft::{
+    AppendDone, Body, CampaignRefusal, ChangeKind, ChangeRefusal, ConfChange, Config, Decision,
+    Ignored, Input, Message, ProgressState::Replicate, ProposalRefusal, Raft, ReadOnly, ReadRound,
+    ReadWait, Role, SnapshotRefusal, TransferAbort, TransferRefusal, VoteRefusal,
 };
+use units::{Index, NodeId};
 
 use super::helpers::{
     Case, entry_after, find_ack_that_commits_whole_log, find_input_causing_decision, message_from,
@@ -98,7 +96,7 @@ pub(super) fn flip_rejection_cause(
 fn change_append_prev(
     raft: &Raft,
     input: &mut Input,
-    change: impl FnOnce(&mut (Index, etcdscope::units::Term)),
+    change: impl FnOnce(&mut (Index, units::Term)),
 ) -> Option<()> {
     let message = message_mut(input)?;
     let Body::Append {

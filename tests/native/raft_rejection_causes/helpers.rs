@@ -1,12 +1,10 @@
 //! Helpers that put a Raft member into the state that a counterfactual needs.
 
-use etcdscope::{
-    raft::{
-        AppendDone, Body, ConfChange, Config, Configuration, Decision, Entry, Input, Message,
-        Proposal, Raft, Recovered, Role,
-    },
-    units::{Index, NodeId, Term},
+use raft::{
+    AppendDone, Body, ConfChange, Config, Configuration, Decision, Entry, Input, Message, Proposal,
+    Raft, Recovered, Role,
 };
+use units::{Index, NodeId, Term};
 
 /// A Raft member and the input to step it with.
 pub(super) type Case = (Raft, Input);
@@ -180,7 +178,7 @@ pub(super) fn find_ack_that_commits_whole_log(raft: &Raft) -> Option<Case> {
 
 pub(super) fn proposal_of_size(bytes: usize) -> Proposal {
     Proposal {
-        kind: etcdscope::raft::EntryKind::Normal,
+        kind: raft::EntryKind::Normal,
         data: vec![b'y'; bytes].into(),
     }
 }

@@ -8,7 +8,7 @@ mod random_walk;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use etcdscope::raft::Decision;
+use raft::Decision;
 
 use effect::blocked_effect_occurred;
 use flip_cause::flip_rejection_cause;

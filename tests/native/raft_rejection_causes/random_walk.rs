@@ -3,14 +3,12 @@
 
 use std::collections::BTreeMap;
 
-use etcdscope::{
-    raft::{
-        AppendDone, Body, Change, ChangeKind, ConfChange, Config, Configuration, Decision, Entry,
-        EntryKind, Input, Message, Proposal, Raft, ReadContext, ReadOnly, Recovered, Snapshot,
-        Transition,
-    },
-    units::{Index, NodeId, Rng, Term},
+use raft::{
+    AppendDone, Body, Change, ChangeKind, ConfChange, Config, Configuration, Decision, Entry,
+    EntryKind, Input, Message, Proposal, Raft, ReadContext, ReadOnly, Recovered, Snapshot,
+    Transition,
 };
+use units::{Index, NodeId, Rng, Term};
 
 /// A Raft member, with its pending disk writes and its committed but unapplied entries.
 struct Member {

@@ -2,10 +2,8 @@
 //! send commands to them.
 
 use bytes::Bytes;
-use etcdscope::{
-    redis::{Address, ClientKey, Reply, SentinelConfig, cli},
-    units::Micros,
-};
+use redis::{Address, ClientKey, Reply, SentinelConfig, cli};
+use units::Micros;
 
 use super::network::{ClientEvent, Network};
 

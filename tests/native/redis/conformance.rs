@@ -3,11 +3,9 @@
 
 use std::{collections::BTreeMap, fmt::Write as _, fs, path::PathBuf};
 
-use etcdscope::{
-    redis::{Address, ClientKey, SentinelConfig, cli},
-    units::Micros,
-};
+use redis::{Address, ClientKey, SentinelConfig, cli};
 use regex_lite::Regex;
+use units::Micros;
 
 use super::network::{ClientEvent, Network};
 

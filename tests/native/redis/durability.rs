@@ -2,10 +2,8 @@
 //! power.
 
 use bytes::Bytes;
-use etcdscope::{
-    redis::{Address, ClientKey, Fsync, Reply, cli},
-    units::Micros,
-};
+use redis::{Address, ClientKey, Fsync, Reply, cli};
+use units::Micros;
 
 use super::network::{ClientEvent, Network};
 

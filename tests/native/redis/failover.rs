@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use etcdscope::{redis::Reply, units::Micros};
+use redis::Reply;
+use units::Micros;
 
 use super::{
     cluster::{

@@ -3,10 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use etcdscope::{
-    redis::{Address, ClientKey, Data, Disk, Input, Message, Output, Process, Reply, Start, Write},
-    units::{Micros, Rng},
-};
+use redis::{Address, ClientKey, Data, Disk, Input, Message, Output, Process, Reply, Start, Write};
+use units::{Micros, Rng};
 
 /// The wall-clock time at virtual time zero.
 const WALL_CLOCK_OFFSET: Micros = Micros::from_secs(1_700_000_000);

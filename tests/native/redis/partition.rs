@@ -2,7 +2,8 @@
 //! three sentinels. The primary and one client are isolated from the rest, and the writes that the
 //! primary then acknowledges are lost.
 
-use etcdscope::{redis::Reply, units::Micros};
+use redis::Reply;
+use units::Micros;
 
 use super::{
     cluster::{

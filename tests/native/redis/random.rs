@@ -2,10 +2,8 @@
 //! and the replicas and files must eventually match the primary.
 
 use bytes::Bytes;
-use etcdscope::{
-    redis::{Address, ClientKey, cli},
-    units::{Micros, Rng},
-};
+use redis::{Address, ClientKey, cli};
+use units::{Micros, Rng};
 
 use super::{
     cluster::{SERVER_PORTS, sentinel_port, start_cluster},

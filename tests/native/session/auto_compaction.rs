@@ -2,10 +2,8 @@
 //! and the conformance cases `auto-compaction-*` have recordings of the shorter ones.
 
 use super::*;
-use etcdscope::{
-    etcd::record::RecordKind,
-    session::script::{SettingProblem, parse_config, parse_settings, usable_settings},
-};
+use etcd::record::RecordKind;
+use session::script::{SettingProblem, parse_config, parse_settings, usable_settings};
 
 const REVISION_MODE: &str = "auto-compaction-mode=revision auto-compaction-retention=10";
 
@@ -32,8 +30,7 @@ fn compacted_at(session: &mut Session, seconds: u64) -> i64 {
 fn compaction_entries(session: &Session) -> usize {
     let server = session.world().nodes().find_map(|node| node.server());
     let log = server.expect("a member runs").raft().log();
-    let entries =
-        (1..=log.last_index().0).filter_map(|index| log.entry(etcdscope::units::Index(index)));
+    let entries = (1..=log.last_index().0).filter_map(|index| log.entry(units::Index(index)));
     entries
         .filter(|entry| RecordKind::of(entry) == RecordKind::Compaction)
         .count()

@@ -2,7 +2,7 @@
 //! and replaying them.
 
 use super::*;
-use etcdscope::session::{Seek, view::TraceTarget};
+use session::{Seek, view::TraceTarget};
 
 /// Scripts in the style of etcd tutorials, each with its expected output. Each runs in a new
 /// session.

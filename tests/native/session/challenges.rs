@@ -2,14 +2,12 @@
 //! alternatives, is not solved by waiting, and reports common mistakes.
 
 use bytes::Bytes;
-use etcdscope::{
-    session::{
-        Navigation, Seek, Session, Status,
-        task::{Harm, Task, TaskKind, TaskResult},
-    },
-    sim::{Config, Delay, Node, Power, normalized_host_port},
-    units::Micros,
+use session::{
+    Navigation, Seek, Session, Status,
+    task::{Harm, Task, TaskKind, TaskResult},
 };
+use sim::{Config, Delay, Node, Power, normalized_host_port};
+use units::Micros;
 
 use std::io::Read as _;
 

@@ -4,14 +4,12 @@
 use super::*;
 use crate::snapshot_fixtures::{decompress_fixture, intact_databases};
 use bytes::Bytes;
-use etcdscope::{
-    database::{DatabaseReader, PartialFile, Stage},
-    etcd::backend::{Buckets, Image},
-    session::{
-        Borrowed, Seek,
-        script::{Playback, Script, Style},
-        view::RequestOutcome,
-    },
+use database::{DatabaseReader, PartialFile, Stage};
+use etcd::backend::{Buckets, Image};
+use session::{
+    Borrowed, Seek,
+    script::{Playback, Script, Style},
+    view::RequestOutcome,
 };
 
 fn session_from_snapshot(name: &str) -> Session {
@@ -77,7 +75,7 @@ fn sim_restore_matches_restoring_each_member_by_hand() {
     }
     let states = [&by_hand, &via_sim_restore].map(|session| {
         let nodes = session.world().nodes();
-        let state = |node: &etcdscope::sim::Node| (node.identity().id, node.state().hash());
+        let state = |node: &sim::Node| (node.identity().id, node.state().hash());
         nodes.map(state).collect::<Vec<_>>()
     });
     assert_eq!(states[0], states[1]);

@@ -1,9 +1,7 @@
 //! A cluster setting that cannot take effect is reported, and does not take the others with it.
 
-use etcdscope::{
-    proof::validator::find_ineffective_settings,
-    session::script::{Playback, parse_config, unitless_time_warnings, usable_settings},
-};
+use proof::validator::find_ineffective_settings;
+use session::script::{Playback, parse_config, unitless_time_warnings, usable_settings};
 
 #[test]
 fn unusable_setting_is_reported_and_the_others_stay() {

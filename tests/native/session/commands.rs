@@ -2,10 +2,8 @@
 //! error messages suggest.
 
 use super::*;
-use etcdscope::{
-    proof::script,
-    sim::{Delay, PacketAction},
-};
+use proof::script;
+use sim::{Delay, PacketAction};
 
 #[test]
 fn sim_and_goreman_commands_change_the_cluster_and_print_notices() {

@@ -1,6 +1,6 @@
 //! Tests for playing a recorded session one command at a time.
 
-use etcdscope::session::play::{Demonstration, DemonstrationStep};
+use session::play::{Demonstration, DemonstrationStep};
 
 use super::*;
 

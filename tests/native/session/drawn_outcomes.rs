@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::*;
 use crate::ui_panels::{english_strings, store::render_store_diagram};
-use etcdscope::session::{
+use session::{
     model::{ModelQuery, StoreModel},
     script,
     view::{EntryAction, EventDelivery, RequestOutcome},

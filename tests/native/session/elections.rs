@@ -1,7 +1,7 @@
 //! What `sim elect` and the narration say about elections.
 
 use super::*;
-use etcdscope::session::script::parse_config;
+use session::script::parse_config;
 use session::{commands::Notice, play::narration::narrate};
 
 const LEADER_IN_TOUCH: &str = "\"infra2\" was not elected: voters ignore candidates for an election timeout after hearing from \

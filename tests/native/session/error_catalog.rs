@@ -1,9 +1,10 @@
 //! Tests for the error catalog: each error appears in its cited source, its lesson exists, and its
 //! suggested commands run.
 
-use etcdscope::session::{
+use lesson::{
+    FILES,
     errors::{KnownError, Mend, Source, TABLE, find, read},
-    lesson::{FILES, parse},
+    parse,
 };
 use std::{collections::BTreeSet, fs};
 
@@ -210,8 +211,7 @@ fn log_line_matches_exactly_one_catalog_entry() {
 fn suggested_compact_and_defrag_commands_never_rely_on_default_flags() {
     let errors = known_errors().into_iter().flat_map(|error| error.lines);
     let errors = errors.map(|(Mend::Here(line) | Mend::There(line))| line);
-    let challenge =
-        etcdscope::session::task::Task::from_name("full-1").expect("the challenge exists");
+    let challenge = session::task::Task::from_name("full-1").expect("the challenge exists");
     let lessons = FILES.iter().filter(|(_, text)| text.contains("disarm"));
     let lessons =
         lessons.flat_map(|(file, text)| parse(file, text).expect("the lesson parses").steps);

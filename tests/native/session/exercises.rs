@@ -1,14 +1,12 @@
 //! Tests for tasks and puzzles as homework, and for the warnings about weak checks.
 
 use super::homework::{entry_of, hand_in, saved};
-use etcdscope::{
-    proof::validator::{WeakCheck, find_weak_checks, validate},
-    session::{
-        homework::{AssignmentId, Homework, puzzle_session},
-        play,
-    },
-};
 use lesson::{FILES, extract_task, parse, without_solutions};
+use proof::validator::{WeakCheck, find_weak_checks, validate};
+use session::{
+    homework::{AssignmentId, Homework, puzzle_session},
+    play,
+};
 use ui_base::i18n::Language;
 use ui_features::i18n::FeatureStrings as _;
 
@@ -68,7 +66,7 @@ fn every_built_in_task_can_be_assigned_alone_without_its_solution() {
             let text = without_solutions(&extract_task(text, step).expect("a task")).expect(file);
             let mut lesson = parse("lesson", &text).expect(file);
             lesson.supply_programs(
-                etcdscope::goprogram::built_in_programs()
+                goprogram::built_in_programs()
                     .map(|(name, text)| ((*name).to_owned(), (*text).to_owned())),
             );
             let mut session = play::open_custom_at_step(&lesson, &text, 0).expect(file);

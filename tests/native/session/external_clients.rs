@@ -1,22 +1,20 @@
 //! Tests for gRPC and HTTP calls from external clients, which are real programs connected to a
 //! session's members through `etcdscope-serve`. The tests send and receive the individual frames.
 
-use etcdscope::etcd::api::{
+use etcd::api::{
     self, CampaignRequest, LeaderRequest, LeaseKeepAliveRequest, LeaseKeepAliveResponse,
     LockRequest, LockResponse, PutRequest, PutResponse, RangeRequest, RangeResponse,
     RangeStreamResponse, SnapshotResponse, WatchCreateRequest, WatchRequest, WatchResponse,
     watch_request::RequestUnion,
 };
-use etcdscope::{
-    gateway::grpc::{ResponsePart, Status},
-    session::{
-        ExternalAction, ExternalCall, Input, Seek, Session,
-        view::{Power, RenewalHistory},
-    },
-    sim::{Config, Fault, ProcessFault},
-    units::Micros,
-};
+use gateway::grpc::{ResponsePart, Status};
 use prost::Message;
+use session::{
+    ExternalAction, ExternalCall, Input, Seek, Session,
+    view::{Power, RenewalHistory},
+};
+use sim::{Config, Fault, ProcessFault};
+use units::Micros;
 
 /// A stand-in for a real program that calls the simulated cluster. It holds the session and the
 /// response frames received for each call ID.

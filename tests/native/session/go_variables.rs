@@ -1,7 +1,7 @@
 //! A Go shell keeps its variables from line to line.
 
 use super::*;
-use etcdscope::units::Release;
+use units::Release;
 
 const GO_SHELL: &str = "Go 1";
 

@@ -2,7 +2,8 @@
 //! `tests/data/goshell/record`.
 
 use super::*;
-use etcdscope::{session::view::ShellKind, units::Release};
+use session::view::ShellKind;
+use units::Release;
 
 const GO_SHELL: &str = "Go 1";
 
@@ -211,7 +212,7 @@ fn session_hash_after_go_shell_calls(lines: &[&str]) -> u64 {
     let script = session
         .to_script()
         .expect("the session is short")
-        .to_text(etcdscope::session::script::Style::Short);
+        .to_text(session::script::Style::Short);
     let released = script.replace("etcdscope 9 release=legacy", "etcdscope 7");
     Session::from_script(&released)
         .expect("the script is valid")

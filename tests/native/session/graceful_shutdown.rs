@@ -1,11 +1,9 @@
 //! Tests for graceful shutdown of a member with `goreman run stop` and `sim stop`.
 
 use super::*;
-use etcdscope::{
-    raft::Role,
-    sim::{Exit, Power},
-    units::Release,
-};
+use raft::Role;
+use sim::{Exit, Power};
+use units::Release;
 
 fn session_with_release(release: Release) -> Session {
     let mut config = Config::tutorial();
@@ -14,7 +12,7 @@ fn session_with_release(release: Release) -> Session {
 }
 
 fn leader_index(session: &Session) -> Option<usize> {
-    let is_leader = |node: &etcdscope::sim::Node| {
+    let is_leader = |node: &sim::Node| {
         node.server()
             .is_some_and(|server| server.raft().role() == Role::Leader)
     };

@@ -1,7 +1,7 @@
 //! Tests for the cluster status: its text in both languages, and whether it predicts the cluster's
 //! behavior.
 
-use etcdscope::session::{
+use session::{
     script,
     task::Task,
     view::{ElectionOutlook, Health, MemberCondition},

@@ -2,7 +2,7 @@
 //! and the command that restores an old value.
 
 use super::*;
-use etcdscope::session::{
+use session::{
     Seek,
     view::{DiffKind, RevisionsQuery, diff},
 };

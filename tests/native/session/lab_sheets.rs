@@ -3,12 +3,10 @@
 //! the line and a fix.
 
 use crate::tier::by_tier;
-use etcdscope::{
-    session::sheet::{Experiment, Outcome, RUNS_PER_EXPERIMENT, Sheet, Submission, median},
-    units::decode_text_file,
-};
 use gradebook::Verdict;
 use session::provenance::RELEASE;
+use session::sheet::{Experiment, Outcome, RUNS_PER_EXPERIMENT, Sheet, Submission, median};
+use units::decode_text_file;
 
 fn run_experiment(sheet: Sheet, name: &str) -> Outcome {
     Experiment::new(sheet, name).run_all()

@@ -2,20 +2,19 @@
 //! opening a lesson at a later step.
 
 use crate::tier::sample;
-use etcdscope::{
-    cli::lesson::whole,
-    raft::Role,
-    session::{
-        Navigation, Seek, Session,
-        lesson::{CLASSROOM_DEMOS, DISABLED_RULE_SUFFIX, FILES, Lesson, base_lesson_name},
-        view::Member,
-    },
+use etcdscope::cli::lesson::load;
+use lesson::{DISABLED_RULE_SUFFIX, FILES, Lesson, base_lesson_name};
+use raft::Role;
+use session::{
+    Navigation, Seek, Session,
+    play::{self, CLASSROOM_DEMOS},
+    view::Member,
 };
 
 fn load_lesson(file: &str) -> Lesson {
     let root = env!("CARGO_MANIFEST_DIR");
     let path = format!("{root}/src/app/lesson/src/course/{file}");
-    whole(&path).unwrap_or_else(|error| panic!("{error}"))
+    load(&path).unwrap_or_else(|error| panic!("{error}"))
 }
 
 fn seek_to_adjacent_change(session: &mut Session, forward: bool) {
@@ -39,10 +38,8 @@ fn describe_votes(session: &Session) -> String {
 #[test]
 fn split_vote_can_be_stepped_through_backward_and_forward() {
     let split = load_lesson("paper-split.story");
-    let mut session = split.open().expect("the lesson's prelude runs");
-    session
-        .play_step(&split.steps[0])
-        .expect("the lesson's commands run");
+    let mut session = play::open(&split).expect("the lesson's prelude runs");
+    play::play_step(&mut session, &split.steps[0]).expect("the lesson's commands run");
     let mut backward = vec![describe_votes(&session)];
     while backward.last().is_some_and(|seen| !seen.is_empty()) {
         seek_to_adjacent_change(&mut session, false);
@@ -78,32 +75,28 @@ fn each_classroom_demo_starts_before_its_events_and_plays_to_the_end() {
             lesson.with_rule_disabled()
         };
         assert_eq!(lesson.name, name);
-        let mut session = lesson
-            .open_at_step(step_index)
-            .expect("the lesson's commands run");
+        let mut session =
+            play::open_at_step(&lesson, step_index).expect("the lesson's commands run");
         assert!(
-            lesson.is_at_step(&session, step_index),
+            play::is_at_step(&lesson, &session, step_index),
             "{name}: not at its beginning"
         );
         assert!(
-            session
-                .step_command_positions(&lesson, step_index)
-                .is_empty(),
+            play::step_command_positions(&session, &lesson, step_index).is_empty(),
             "{name}"
         );
         let last = lesson.steps.len() - 1;
-        assert!(!session.progress(&lesson).contains(&true), "{name}");
-        session = lesson
-            .open_at_step(last)
-            .expect("the lesson's commands run");
-        session
-            .play_step(&lesson.steps[last])
-            .expect("the lesson's commands run");
-        assert!(session.progress(&lesson)[last], "{name} does not finish");
-        let commands = session.step_command_positions(&lesson, last);
+        assert!(!play::progress(&session, &lesson).contains(&true), "{name}");
+        session = play::open_at_step(&lesson, last).expect("the lesson's commands run");
+        play::play_step(&mut session, &lesson.steps[last]).expect("the lesson's commands run");
+        assert!(
+            play::progress(&session, &lesson)[last],
+            "{name} does not finish"
+        );
+        let commands = play::step_command_positions(&session, &lesson, last);
         assert_eq!(commands.len(), lesson.steps[last].lines.len(), "{name}");
         assert_eq!(
-            session.violation_observed_at(&lesson).is_some(),
+            play::violation_observed_at(&session, &lesson).is_some(),
             name.ends_with(DISABLED_RULE_SUFFIX)
         );
     }
@@ -116,13 +109,13 @@ fn each_lesson_opens_at_its_last_step_with_earlier_steps_completed() {
     for (file, text) in sample(FILES) {
         let lesson = load_lesson(file);
         let last = lesson.steps.len() - 1;
-        let mut sessions = vec![lesson.open_at_step(last)];
+        let mut sessions = vec![play::open_at_step(&lesson, last)];
         if lesson.database.is_none() {
-            sessions.push(lesson.open_custom_at_step(text, last));
+            sessions.push(play::open_custom_at_step(&lesson, text, last));
         }
         for session in sessions {
             let session = session.expect("the lesson's commands run");
-            let done = session.progress(&lesson);
+            let done = play::progress(&session, &lesson);
             let before = lesson.prerequisite_steps(last);
             assert!(before.iter().all(|step| done[*step]), "{file}: {done:?}");
         }

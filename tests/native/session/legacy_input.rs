@@ -2,7 +2,7 @@
 //! and can be continued with the current shell.
 
 use super::*;
-use etcdscope::session::Seek;
+use session::Seek;
 
 /// Shell inputs that behave differently depending on the version in a saved session's header.
 /// Version 5 runs them as bash does, and earlier versions keep the old shell's behavior.
@@ -111,8 +111,7 @@ fn old_sessions_keep_the_old_rules_for_rejoining_and_for_manifests() {
         let old = old.expect("the script is in the repository");
         let current = old.replacen("etcdscope 2", "etcdscope 5", 1);
         let has_key = |script: &str| {
-            let mut playback =
-                etcdscope::session::script::Playback::new(script).expect("the script parses");
+            let mut playback = session::script::Playback::new(script).expect("the script parses");
             while !playback
                 .play_next_events(u64::MAX)
                 .expect("the script replays")

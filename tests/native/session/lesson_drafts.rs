@@ -1,11 +1,10 @@
 //! Tests for drafting a lesson from a session. Every draft must pass the lesson validator.
 
-use etcdscope::{
-    proof::lessons::validate,
-    session::{FIRST_SHELL, Input, Session, lesson::parse, script::parse_config},
-    sim::Config,
-    units::Micros,
-};
+use lesson::parse;
+use proof::validator::validate;
+use session::{FIRST_SHELL, Input, Session, script::parse_config};
+use sim::Config;
+use units::Micros;
 
 fn submit(session: &mut Session, shell: &str, line: &str, seconds: u64) {
     let submit = Input::Submit {
@@ -185,10 +184,7 @@ fn draft_has_the_leaders_that_the_session_had() {
 #[test]
 fn a_shell_that_uses_all_members_lists_them_only_if_a_fault_needs_that() {
     let mut session = Session::with_ready_cluster(Config::tutorial());
-    let (shell, endpoint) = (
-        FIRST_SHELL.to_owned(),
-        etcdscope::session::ALL_MEMBERS.to_owned(),
-    );
+    let (shell, endpoint) = (FIRST_SHELL.to_owned(), session::ALL_MEMBERS.to_owned());
     session
         .apply_input(Input::Endpoint { shell, endpoint })
         .expect("the shell exists");

@@ -8,14 +8,12 @@ use std::{
 };
 
 use bytes::Bytes;
-use etcdscope::{
-    cli::lesson::load,
-    proof::validator,
-    session::{Seek, Session, homework::Homework, script::Playback},
-    units::Micros,
-};
+use etcdscope::cli::lesson::load;
 use lesson::{FILES, FIRST_EDITION, base_lesson_name, current_edition, edition_file_name};
+use proof::validator;
+use session::{Seek, Session, homework::Homework, script::Playback};
 use sha2::{Digest, Sha256};
+use units::Micros;
 
 use super::{player::all_lessons, run};
 

@@ -4,12 +4,10 @@
 
 use std::{fs, path::PathBuf};
 
-use etcdscope::{
-    cli::lesson::whole,
-    goprogram::LESSON_PROGRAMS,
-    proof::lessons,
-    session::{Session, view::LineKind},
-};
+use etcdscope::cli::lesson::load;
+use goprogram::LESSON_PROGRAMS;
+use proof::validator;
+use session::{Session, view::LineKind};
 
 /// The shape of the prefix that Go's `log` package writes, with `0` for any digit.
 const LOG_TIMESTAMP: &str = "0000/00/00 00:00:00";
@@ -67,9 +65,9 @@ fn lesson_programs_print_what_they_printed_against_real_etcd() {
             "{}/src/app/lesson/src/course/go-{name}.story",
             env!("CARGO_MANIFEST_DIR")
         );
-        let lesson = whole(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
-        let session =
-            lessons::check_main_solution(&lesson).unwrap_or_else(|error| panic!("{path}: {error}"));
+        let lesson = load(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
+        let session = validator::check_main_solution(&lesson)
+            .unwrap_or_else(|error| panic!("{path}: {error}"));
         for program in program_files_of(name) {
             let recording = fs::read_to_string(recording_path(&program))
                 .unwrap_or_else(|error| panic!("no recording of {program}: {error}"));

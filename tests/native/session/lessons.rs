@@ -1,21 +1,20 @@
 //! Tests for lessons: each one parses, can be completed and has both languages. An invalid lesson
 //! is reported with its line number, and the article lesson reproduces the article's numbers.
 
-use etcdscope::{
-    cli::lesson::whole,
-    proof::lessons,
-    raft::Rules,
-    session::{
-        Session,
-        lesson::{
-            Door, FILES, Lesson, LessonError, LessonErrorKind, LessonSource, Picture, Text, Track,
-            lesson_for_rule, lesson_summaries, parse,
-        },
-        script::Playback,
-        view::StoreQuery,
-    },
-    units::Micros,
+use etcdscope::cli::lesson::load;
+use lesson::{
+    Door, FILES, Lesson, LessonError, LessonErrorKind, Picture, Text, Track, lesson_for_rule,
+    lesson_summaries, parse,
 };
+use proof::validator;
+use raft::Rules;
+use session::{
+    Session,
+    play::{self, LessonSource},
+    script::Playback,
+    view::StoreQuery,
+};
+use units::Micros;
 
 use super::{SHELL, advance, replay_branch, run, stdout_of, submit};
 use crate::tier::{by_tier, sample};
@@ -32,7 +31,7 @@ pub(super) fn all_lessons() -> Vec<Lesson> {
             "{}/src/app/lesson/src/course/{file}",
             env!("CARGO_MANIFEST_DIR")
         );
-        whole(&path).unwrap_or_else(|error| panic!("{error}"))
+        load(&path).unwrap_or_else(|error| panic!("{error}"))
     };
     FILES.iter().map(read).collect()
 }
@@ -213,7 +212,7 @@ fn every_lesson_text_exists_in_both_languages() {
 
 #[test]
 fn every_lesson_passes_with_its_reference_solution() {
-    assert_every_lesson_passes(|lesson| lessons::check_main_solution(lesson).map(drop));
+    assert_every_lesson_passes(|lesson| validator::check_main_solution(lesson).map(drop));
 }
 
 /// Checks that `figure-8.story` is a valid lesson, because a test of the lesson clock steps through
@@ -222,7 +221,7 @@ fn every_lesson_passes_with_its_reference_solution() {
 fn timing_sensitive_lesson_passes_with_its_reference_solution() {
     let text = include_str!("../../data/figure-8.story");
     let lesson = parse("figure-8.story", text).expect("the text parses");
-    assert_eq!(lessons::check_main_solution(&lesson).map(drop), Ok(()));
+    assert_eq!(validator::check_main_solution(&lesson).map(drop), Ok(()));
 }
 
 /// The web app marks the lesson commands that the user has run. This must also work for
@@ -238,11 +237,11 @@ fn lesson_commands_are_marked_once_they_have_run() {
         .find(|lesson| lesson.name == "queue")
         .expect("the lesson exists");
     for lesson in [txn, queue] {
-        let fresh = lesson.open().expect("the lesson's prelude runs");
+        let fresh = play::open(&lesson).expect("the lesson's prelude runs");
         let completed =
-            lessons::check_main_solution(&lesson).unwrap_or_else(|error| panic!("{error}"));
+            validator::check_main_solution(&lesson).unwrap_or_else(|error| panic!("{error}"));
         for step in &lesson.steps {
-            let ran = |session: &Session| session.executed_commands(step, Micros::ZERO);
+            let ran = |session: &Session| play::executed_commands(&session, step, Micros::ZERO);
             assert!(ran(&fresh).iter().all(Option::is_none), "{}", step.title.en);
             assert!(
                 ran(&completed).iter().all(Option::is_some),
@@ -260,15 +259,14 @@ fn repeated_lesson_command_must_be_run_twice() {
     let lesson = all
         .find(|lesson| lesson.name == "space")
         .expect("the lesson exists");
-    let mut session = lesson.open().expect("the lesson's prelude runs");
+    let mut session = play::open(&lesson).expect("the lesson's prelude runs");
     let step = &lesson.steps[0];
     assert_eq!(step.lines[1], step.lines[2]);
     for known in [[false, false], [true, false], [true, true]] {
-        let ran = session.executed_commands(step, Micros::ZERO);
+        let ran = play::executed_commands(&session, step, Micros::ZERO);
         assert_eq!([1, 2].map(|index| ran[index].is_some()), known);
-        for action in step.lines[1].actions(&session) {
-            #[expect(deprecated, reason = "the released lesson API returns actions")]
-            session.apply(action).expect("the action is accepted");
+        for input in play::inputs_for_command(&step.lines[1], &session) {
+            session.apply_input(input).expect("the input is accepted");
         }
         advance(&mut session, Micros::from_secs(5));
     }
@@ -282,7 +280,7 @@ fn every_lesson_passes_with_its_alternative_solution() {
             "{} has no other way",
             lesson.name
         );
-        lessons::check_alternative_solution(lesson).map(drop)
+        validator::check_alternative_solution(lesson).map(drop)
     });
 }
 
@@ -291,7 +289,7 @@ fn no_lesson_step_completes_without_input() {
     // Each check simulates an hour.
     for lesson in all_lessons().iter().step_by(by_tier(32, 1)) {
         assert_eq!(
-            lessons::check_idling_completes_nothing(lesson),
+            validator::check_idling_completes_nothing(lesson),
             Ok(()),
             "{}",
             lesson.name
@@ -310,7 +308,7 @@ fn no_lesson_passes_with_its_wrong_solution() {
             lesson.name
         );
         assert_eq!(
-            lessons::check_wrong_solution(lesson),
+            validator::check_wrong_solution(lesson),
             Ok(()),
             "{}",
             lesson.name
@@ -321,7 +319,7 @@ fn no_lesson_passes_with_its_wrong_solution() {
 #[test]
 fn completed_lesson_replays_from_its_journal() {
     let session =
-        lessons::check_main_solution(&article_lesson()).unwrap_or_else(|error| panic!("{error}"));
+        validator::check_main_solution(&article_lesson()).unwrap_or_else(|error| panic!("{error}"));
     let replayed = replay_branch(&session);
     assert_eq!(
         replayed.hash(),
@@ -329,8 +327,8 @@ fn completed_lesson_replays_from_its_journal() {
         "the prelude is in the journal"
     );
     assert_eq!(
-        replayed.progress(&article_lesson()),
-        session.progress(&article_lesson())
+        play::progress(&replayed, &article_lesson()),
+        play::progress(&session, &article_lesson())
     );
 }
 
@@ -343,7 +341,7 @@ fn lesson_can_start_from_a_database_file() {
         .find(|lesson| lesson.name == "full")
         .expect("the lesson exists");
     let database = lesson.database.clone().expect("the lesson has a database");
-    let mut session = lesson.open().expect("the lesson opens with its database");
+    let mut session = play::open(&lesson).expect("the lesson opens with its database");
     let start = session.now();
     assert_eq!(
         stdout_of(&mut session, "get compact_rev_key"),
@@ -377,7 +375,7 @@ fn lesson_can_start_from_a_database_file() {
         "a.story",
         &VALID_LESSON.replace("title en A", "database a.db\ntitle en A"),
     );
-    let refused = empty.expect("the text parses").open().map(drop);
+    let refused = play::open(&empty.expect("the text parses")).map(drop);
     assert!(refused.is_err_and(|why| why.to_string().starts_with("a.db: no such file")));
 }
 
@@ -390,13 +388,13 @@ fn session_remembers_its_lesson_when_saved_as_a_script() {
         .expect("the lesson exists");
     let own = parse("mine.story", VALID_LESSON).expect("the lesson is valid");
     for (session, expected) in [
-        (lock.open(), LessonSource::Course("lock".to_owned())),
+        (play::open(&lock), LessonSource::Course("lock".to_owned())),
         (
-            article_lesson().open(),
+            play::open(&article_lesson()),
             LessonSource::Course("article".to_owned()),
         ),
         (
-            own.open_custom(VALID_LESSON),
+            play::open_custom(&own, VALID_LESSON),
             LessonSource::Own(VALID_LESSON.to_owned()),
         ),
     ] {
@@ -411,7 +409,7 @@ fn session_remembers_its_lesson_when_saved_as_a_script() {
 
 #[test]
 fn article_lesson_reproduces_the_articles_revisions_and_lease_prefix() {
-    let mut session = article_lesson().open().expect("the lesson's prelude runs");
+    let mut session = play::open(&article_lesson()).expect("the lesson's prelude runs");
     assert_eq!(session.cluster().revision, 21);
     assert_eq!(session.shells().len(), 1, "the author's shell is closed");
     assert!(session.shell_lines_from("shell 1", 0).is_empty());
@@ -432,7 +430,7 @@ fn article_lesson_reproduces_the_articles_revisions_and_lease_prefix() {
 #[test]
 fn article_lesson_grants_the_lease_id_shown_in_the_article() {
     let session =
-        lessons::check_main_solution(&article_lesson()).unwrap_or_else(|error| panic!("{error}"));
+        validator::check_main_solution(&article_lesson()).unwrap_or_else(|error| panic!("{error}"));
     let lines = session.shell_lines_from("shell 1", 0);
     let granted: Vec<&str> = lines
         .iter()
@@ -451,16 +449,16 @@ fn article_lesson_grants_the_lease_id_shown_in_the_article() {
 
 #[test]
 fn closing_a_shell_keeps_lesson_progress() {
-    let mut session = article_lesson().open().expect("the lesson's prelude runs");
+    let mut session = play::open(&article_lesson()).expect("the lesson's prelude runs");
     run(&mut session, "get /services/ --prefix");
-    let before = session.progress(&article_lesson());
+    let before = play::progress(&session, &article_lesson());
     assert!(before[0]);
     let name = "api".to_owned();
     session
-        .apply_input(etcdscope::session::Input::CloseShell { name })
+        .apply_input(session::Input::CloseShell { name })
         .expect("the shell exists");
     advance(&mut session, Micros::from_ms(1));
-    assert_eq!(session.progress(&article_lesson()), before);
+    assert_eq!(play::progress(&session, &article_lesson()), before);
 }
 
 /// A small valid lesson file.
@@ -494,7 +492,7 @@ fn invalid_lesson_is_rejected_with_its_line_number() {
         let text = std::fs::read_to_string(&path).expect("the lesson file is UTF-8");
         let expected = text.lines().next().and_then(|line| line.strip_prefix("# "));
         let lesson = parse("it.story", &text);
-        let cli_message = lesson.and_then(|lesson| lessons::validate(&lesson));
+        let cli_message = lesson.and_then(|lesson| validator::validate(&lesson));
         let cli_message =
             cli_message.map_or_else(|error| error.to_string(), |validated| validated.to_string());
         let web_message = match check_worker::validate_lesson(&text, Vec::new()) {
@@ -535,7 +533,7 @@ fn valid_lesson_passes_validation() {
         ),
     ] {
         let lesson = parse("it.story", &text).unwrap_or_else(|error| panic!("{error}"));
-        let validated = lessons::validate(&lesson).map(|validated| validated.to_string());
+        let validated = validator::validate(&lesson).map(|validated| validated.to_string());
         assert_eq!(validated.as_deref(), Ok(expected));
     }
 }
@@ -546,7 +544,7 @@ fn lesson_with_a_running_clock_must_tolerate_long_pauses() {
     let text = "title A\nstep\ntitle B\n$ lease grant 30\n$ put a b --lease=$LEASE\n\
                 expect put a\nstep\ntitle C\n$ put c d --lease=$LEASE\nexpect put c\n";
     let validated =
-        |text: &str| lessons::validate(&parse("it.story", text).expect("the text parses"));
+        |text: &str| validator::validate(&parse("it.story", text).expect("the text parses"));
     assert!(validated(text).is_ok());
     let error = validated(&format!("time flows\n{text}")).expect_err("the lease has expired");
     assert_eq!((error.line, error.wrong), (10, LessonErrorKind::Lease));
@@ -574,10 +572,8 @@ fn hints_do_not_reveal_the_solution_during_a_lesson() {
     let lessons = all_lessons();
     for name in ["space", "full"] {
         let lesson = lessons.iter().find(|lesson| lesson.name == name);
-        let mut session = lesson
-            .expect("the lesson exists")
-            .open()
-            .expect("the lesson opens");
+        let mut session =
+            play::open(&lesson.expect("the lesson exists")).expect("the lesson opens");
         let fill = "for i in 1 2 3 4 5; do head -c 300000 /dev/zero | etcdctl put page; done";
         for line in [fill, "sleep 1", "etcdctl put page 1"] {
             submit(&mut session, SHELL, line);
@@ -601,12 +597,12 @@ fn failed_lesson_command_is_marked_as_failed() {
         .into_iter()
         .find(|lesson| lesson.name == "quorum");
     let lesson = lesson.expect("the lesson exists");
-    let mut session = lesson.open().expect("the lesson opens");
+    let mut session = play::open(&lesson).expect("the lesson opens");
     let step = &lesson.steps[0];
     let text = step.lines[0].text.clone();
     run(&mut session, &text);
-    let failed = |session: &Session, step: &etcdscope::session::lesson::Step| {
-        let ran = session.executed_commands(step, Micros::ZERO);
+    let failed = |session: &Session, step: &lesson::Step| {
+        let ran = play::executed_commands(&session, step, Micros::ZERO);
         ran[0].as_ref().map(|ran| ran.failed)
     };
     assert_eq!(failed(&session, step), Some(false));
@@ -622,7 +618,7 @@ fn the_backup_lesson_accepts_any_file_names() {
         .into_iter()
         .find(|lesson| lesson.name == "backup");
     let lesson = lesson.expect("the lesson is in the course");
-    let mut session = lesson.open().expect("the lesson opens");
+    let mut session = play::open(&lesson).expect("the lesson opens");
     for line in [
         "cd /etc/kubernetes/pki/etcd; export ETCDCTL_CACERT=ca.crt",
         "export ETCDCTL_CERT=server.crt ETCDCTL_KEY=server.key",
@@ -634,15 +630,13 @@ fn the_backup_lesson_accepts_any_file_names() {
     ] {
         stdout_of(&mut session, line);
     }
-    assert_eq!(session.progress(&lesson)[..3], [true; 3]);
+    assert_eq!(play::progress(&session, &lesson)[..3], [true; 3]);
 }
 
 /// Returns a session at the start of step `number`, counted from 1, of the named lesson.
 fn open_lesson_at_step(name: &str, number: usize) -> Session {
     let lesson = all_lessons().into_iter().find(|lesson| lesson.name == name);
-    lesson
-        .expect("the lesson is in the course")
-        .open_at_step(number - 1)
+    play::open_at_step(&lesson.expect("the lesson is in the course"), number - 1)
         .expect("the earlier steps run")
 }
 
@@ -654,7 +648,7 @@ fn a_watch_that_is_ahead_of_a_restored_store_is_drawn_without_events() {
     };
     let received = |step| {
         open_lesson_at_step("go-restore", step)
-            .store_view(&query)
+            .build_store_view(&query, false)
             .watches[0]
             .received
             .clone()
@@ -697,7 +691,7 @@ fn lesson_expectations_still_match_the_old_wording_of_fault_notices() {
         let text = format!("title A\nstep\ntitle B\n$ {commands}\nexpect happened \"{notice}\"\n");
         let lesson = parse("old.story", &text).expect("the lesson is valid");
         assert_eq!(
-            lessons::check_main_solution(&lesson).err(),
+            validator::check_main_solution(&lesson).err(),
             None,
             "{notice}"
         );
@@ -711,16 +705,22 @@ fn command_from_the_previous_lesson_step_is_not_marked_as_run_in_the_current_ste
         "title A\nstep\ntitle B\n$ sim status\nexpect printed \"*leader*\"\n",
     )
     .expect("the lesson is valid");
-    let (step, mut session) = (&lesson.steps[0], lesson.open().expect("the lesson opens"));
-    session.play_step(step).expect("the step runs");
-    let (now, typed) = (session.now(), session.times_typed(step, session.now()));
+    let (step, mut session) = (
+        &lesson.steps[0],
+        play::open(&lesson).expect("the lesson opens"),
+    );
+    play::play_step(&mut session, step).expect("the step runs");
+    let (now, typed) = (
+        session.now(),
+        play::times_typed(&session, step, session.now()),
+    );
     assert_eq!(
         (
             &typed[..],
-            session.executed_commands_after(step, now, &typed)
+            play::executed_commands_after(&session, step, now, &typed)
         ),
         (&[1][..], vec![None])
     );
-    session.play_step(step).expect("the step runs again");
-    assert!(session.executed_commands_after(step, now, &typed)[0].is_some());
+    play::play_step(&mut session, step).expect("the step runs again");
+    assert!(play::executed_commands_after(&session, step, now, &typed)[0].is_some());
 }

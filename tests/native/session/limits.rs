@@ -1,7 +1,7 @@
 //! A command that reaches a limit of the simulator says so, and writes nothing wrong. Inputs from before
 //! script version 6 keep the writes that they made.
 
-use etcdscope::session::{Seek, script::Style};
+use session::{Seek, script::Style};
 
 use super::*;
 

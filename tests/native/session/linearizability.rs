@@ -1,13 +1,11 @@
 //! Tests that a session's client history is linearizable as long as all Raft safety rules are
 //! enabled.
 
-use etcdscope::{
-    proof::{
-        clients::{ClientLinearizability, check_linearizability},
-        linearizability::Inconsistency,
-    },
-    session::script::Playback,
+use proof::{
+    clients::{ClientLinearizability, check_linearizability},
+    linearizability::Inconsistency,
 };
+use session::script::Playback;
 
 use super::*;
 

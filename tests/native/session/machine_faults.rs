@@ -2,7 +2,7 @@
 //! and replay.
 
 use super::*;
-use etcdscope::session::view::{DiskState, Span};
+use session::view::{DiskState, Span};
 
 #[test]
 fn sim_commands_inject_and_heal_clock_and_disk_faults() {

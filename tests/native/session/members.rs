@@ -1,11 +1,11 @@
 //! Tests for membership changes and interactive transactions, entered as shell commands.
 
 use super::*;
-use etcdscope::session::{
+use session::{
     script::{Script, Style},
     view::{Cluster, FaultEvent, Span},
 };
-use etcdscope::sim::{MembershipState, Power};
+use sim::{MembershipState, Power};
 
 fn cluster_view(session: &Session) -> Cluster {
     session.cluster()
@@ -141,10 +141,10 @@ fn seeking_across_membership_changes_returns_to_the_same_state() {
     let end = session.hash();
     let now = session.now();
     for seconds in [9, 4, 12] {
-        let to = etcdscope::session::Seek::To(Micros::from_secs(seconds));
+        let to = session::Seek::To(Micros::from_secs(seconds));
         drop(session.seek(to));
     }
-    drop(session.seek(etcdscope::session::Seek::Now));
+    drop(session.seek(session::Seek::Now));
     assert_eq!((session.now(), session.hash()), (now, end));
 }
 

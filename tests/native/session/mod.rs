@@ -89,15 +89,13 @@ mod wandering;
 mod watchers_view;
 mod write_outcomes;
 
-use etcdscope::{
-    ctl::job::Signal,
-    session::{
-        Input, Navigation, Refusal, Report, Session, Status, Ticket,
-        view::{EntryState, LineKind, ShellState, Wait, Waiting},
-    },
-    sim::{Config, Fault, LinkFault, MachineFault, ProcessFault},
-    units::{Index, Micros, Revision, Rng},
+use ctl::job::Signal;
+use session::{
+    Input, Navigation, Refusal, Report, Session, Status, Ticket,
+    view::{EntryState, LineKind, ShellState, Wait, Waiting},
 };
+use sim::{Config, Fault, LinkFault, MachineFault, ProcessFault};
+use units::{Index, Micros, Revision, Rng};
 
 const SHELL: &str = "shell 1";
 

@@ -1,11 +1,13 @@
 //! Checks what the app says about Raft against the members' states, in seeded random sessions.
 
 use super::*;
-use etcdscope::{raft::Role, session::script::parse_new_settings, units::NodeId};
+use raft::Role;
+use session::script::parse_new_settings;
 use session::{
     play::narration::{Event, narrate},
     view::{SpanKind, TraceTarget, WriteStatus},
 };
+use units::NodeId;
 
 /// One member's role, term, vote and leader.
 type MemberState = Option<(Role, u64, NodeId, NodeId)>;

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use super::homework::{self, entry_of, saved};
-use etcdscope::proof::validator::{WeakCheck, find_weak_checks, validate};
 use gradebook::{AnswerKey, Entry, GradeBook, Status, Verdict};
 use lesson::{
     CannotAssign, LessonErrorKind, extract_task, parse,
     puzzle::{Chapter, LEVELS},
     student_copy,
 };
+use proof::validator::{WeakCheck, find_weak_checks, validate};
 use session::{
     homework::{AssignmentId, Homework, puzzle_session},
     play::{

@@ -2,11 +2,9 @@
 //! The `partition-*` conformance cases compare the same behavior with recordings of real etcd.
 
 use super::*;
-use etcdscope::{
-    session::{ALL_MEMBERS, play, script::parse_new_settings},
-    sim::STALLED_MESSAGES_MAX,
-    units::InputFormat,
-};
+use session::{ALL_MEMBERS, play, script::parse_new_settings};
+use sim::STALLED_MESSAGES_MAX;
+use units::InputFormat;
 
 const ENDPOINTS: [&str; 3] = ["127.0.0.1:2379", "127.0.0.1:22379", "127.0.0.1:32379"];
 
@@ -146,8 +144,7 @@ fn playground_keeps_its_member_until_a_request_fails_there() {
     let mut session = new_playground("");
     let member_of_get = |session: &mut Session| {
         let fields = stdout_of(session, "etcdctl get a -w fields | grep MemberID");
-        let is_named =
-            |node: &etcdscope::sim::Node| fields.contains(&node.identity().id.0.to_string());
+        let is_named = |node: &sim::Node| fields.contains(&node.identity().id.0.to_string());
         session.world().nodes().position(is_named)
     };
     assert_eq!([(); 5].map(|()| member_of_get(&mut session)), [Some(0); 5]);

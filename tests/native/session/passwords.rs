@@ -1,11 +1,9 @@
 //! Tests that a shared session has no password that its sender could not see, and the same results.
 
 use super::*;
-use etcdscope::{
-    etcd::api::{AuthUserAddRequest, AuthenticateRequest},
-    session::{ExternalAction, ExternalCall, Seek, script::Playback},
-};
+use etcd::api::{AuthUserAddRequest, AuthenticateRequest};
 use prost::Message as _;
+use session::{ExternalAction, ExternalCall, Seek, script::Playback};
 
 fn session_after(lines: &[&str]) -> Session {
     let mut session = ready_session();

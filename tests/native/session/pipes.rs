@@ -1,7 +1,7 @@
 //! Tests for shell syntax around etcdctl: pipes, redirections, command lists and variables.
 
 use super::*;
-use etcdscope::session::Seek;
+use session::Seek;
 
 /// Runs a command line and returns its stdout, stderr and exit code. The code is -1 if the command
 /// has not exited.

@@ -8,7 +8,6 @@ use lesson::{CaptionCondition, FILES, Lesson, LessonErrorKind, TOUR, parse};
 use proof::validator;
 use session::{
     Input, Session,
-    lesson::Released,
     play::{self, Player},
 };
 use ui_host::host::{Host, PlaybackClock};
@@ -203,21 +202,6 @@ fn validator_reports_a_false_caption() {
 fn newer_format_is_rejected() {
     let error = parse("a", "format 9\ntitle T").expect_err("the format is unknown");
     assert_eq!(error.wrong, LessonErrorKind::UnknownFormat("9".to_owned()));
-}
-
-#[test]
-fn released_types_lose_only_caption_conditions_and_placeholders() {
-    for mut lesson in all_lessons().split_off(lesson::CORE.len()) {
-        let converted = session::lesson::Lesson::from_model(&lesson).to_model();
-        lesson
-            .steps
-            .iter_mut()
-            .for_each(|step| (step.conditions, step.citations) = Default::default());
-        lesson.source = None;
-        assert_eq!(converted, lesson);
-    }
-    let error = session::lesson::parse("a", &lesson_ending_with("expect not role * leader"));
-    assert_eq!(error.map_err(|error| error.line), Err(7));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 
 use super::{time_travel::seek, *};
 use crate::tier::by_tier;
-use etcdscope::session::{Seek, view::CallStatus};
+use session::{Seek, view::CallStatus};
 
 /// The body of a Go program that puts a key every 50 ms, while a second goroutine prints a line
 /// every 50 ms.

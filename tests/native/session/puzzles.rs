@@ -2,11 +2,11 @@
 
 use std::{fs, sync::Arc};
 
-use etcdscope::proof::validator;
 use lesson::{
     CORE, Lesson, LessonErrorKind, parse,
     puzzle::{Chapter, LEVELS, Move},
 };
+use proof::validator;
 use session::play::puzzle::{ClientState, Game, MoveError, Variant};
 
 use crate::tier::{by_matrices, by_tier, sample};

@@ -1,11 +1,9 @@
 //! Tests for `sim rule`, which disables or enables a Raft rule on all members at once and is
 //! recorded like any other input.
 
-use etcdscope::{
-    etcd::Server,
-    raft::Rules,
-    session::{Seek, script::Playback, script::Style},
-};
+use etcd::Server;
+use raft::Rules;
+use session::{Seek, script::Playback, script::Style};
 
 use super::*;
 

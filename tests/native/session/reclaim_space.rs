@@ -1,8 +1,8 @@
 //! The recommended cleanup stops where it could harm a cluster. `scripts/procedures` checks the
 //! same against real etcd.
 
-use etcdscope::session::Session;
 use playground_logic::rehearsal::Rehearsal;
+use session::Session;
 
 use super::{run, stderr_of, stdout_of};
 

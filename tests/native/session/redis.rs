@@ -1,14 +1,12 @@
 //! Tests for Redis running on the same machines as etcd: both get the same network partition, and
 //! the tests compare which acknowledged writes each one retains.
 
-use etcdscope::{
-    session::{
-        Session, script,
-        view::{LineKind, System},
-    },
-    sim::Config,
-    units::{Micros, Release},
+use session::{
+    Session, script,
+    view::{LineKind, System},
 };
+use sim::Config;
+use units::{Micros, Release};
 
 use super::{advance, submit};
 

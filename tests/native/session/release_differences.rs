@@ -1,7 +1,7 @@
 //! Tests for showing what a command would have printed on the other etcd release.
 
 use super::*;
-use etcdscope::units::Release;
+use units::Release;
 
 /// Runs each command line on `release`. For each, returns the output on the other release, or
 /// `None` if it is the same.

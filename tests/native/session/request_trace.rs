@@ -2,10 +2,8 @@
 //! watch event) finds the whole trace.
 
 use super::*;
-use etcdscope::{
-    session::view::{RecordKind, RequestTrace, TraceTarget},
-    units::{LeaseId, Term},
-};
+use session::view::{RecordKind, RequestTrace, TraceTarget};
+use units::{LeaseId, Term};
 
 /// Returns the last transcript line in `shell` that equals `text`, as a trace target.
 fn find_transcript_line(session: &Session, shell: &str, text: &str) -> TraceTarget {

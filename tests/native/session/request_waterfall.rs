@@ -2,9 +2,7 @@
 //! the same request.
 
 use super::*;
-use etcdscope::session::view::{
-    SpanKind, TraceTarget, Waterfall, WaterfallOutcome, WaterfallSubject,
-};
+use session::view::{SpanKind, TraceTarget, Waterfall, WaterfallOutcome, WaterfallSubject};
 
 /// Returns the waterfall of the most recent command's first request.
 fn latest_waterfall(session: &Session) -> Waterfall {

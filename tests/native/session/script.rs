@@ -5,11 +5,11 @@ use super::{
     random_input::{apply_random_action, random_command_line},
     *,
 };
-use etcdscope::session::{
+use session::{
     Command, Seek,
     script::{INPUTS_MAX, Playback, Script, ScriptError, ScriptErrorKind, ScriptTime, Style},
 };
-use etcdscope::sim::Delay;
+use sim::Delay;
 
 /// Builds a session from random inputs of many kinds. Some inputs fall between events that share a
 /// timestamp, so the time alone does not identify their position.

@@ -1,7 +1,7 @@
 //! Tests that a limit refuses what would cross it, and keeps the session that exists.
 
 use super::*;
-use etcdscope::session::play::Player;
+use session::play::Player;
 
 fn fork(session: &mut Session, name: &str) {
     let name = Some(name.to_owned());
@@ -46,7 +46,7 @@ fn deleting_a_branch_keeps_the_branches_that_forked_from_it() {
 fn lesson_at_the_branch_limit_refuses_to_go_back_and_drops_no_branch() {
     let text = "format 4\ntitle T\nstep\ntitle One\nsay Write.\n$ etcdctl put a 1\nexpect put a = 1\nstep\ntitle Two\nsay Again.\n$ etcdctl put b 2\nexpect put b = 2\n";
     let lesson = lesson::parse("lesson", text).expect("the lesson is valid");
-    let mut session = etcdscope::session::play::open_at_step(&lesson, 1).expect("the lesson opens");
+    let mut session = session::play::open_at_step(&lesson, 1).expect("the lesson opens");
     while session.navigate(Navigation::Fork { name: None }).is_ok() {}
     let (before, mut player) = (session.script(), Player::new(lesson.into(), &session));
     // The first press only returns to the end of the previous step.
@@ -63,7 +63,7 @@ fn ended_recording_keeps_all_branches_and_can_be_shared_without_the_others() {
     let mut session = ready_session();
     let start = session.position();
     run(&mut session, "put rewound 1");
-    assert_eq!(session.seek(etcdscope::session::Seek::At(start)), Ok(()));
+    assert_eq!(session.seek(session::Seek::At(start)), Ok(()));
     fork(&mut session, "second");
     run(&mut session, "put recorded 1");
     session.discard_history();

@@ -2,16 +2,14 @@
 //! text that could be mistaken for script syntax.
 
 use super::*;
-use etcdscope::{
-    proof::harness::visits::Inputs,
-    session::script::{InputKeyword, Playback, Script, Style},
-};
+use proof::harness::visits::Inputs;
 use proptest::{
     collection::vec,
     prelude::{TestCaseError, any, prop_assert, prop_assert_eq},
     sample::select,
     test_runner::{Config, RngAlgorithm, TestRng, TestRunner},
 };
+use session::script::{InputKeyword, Playback, Script, Style};
 
 /// The number of random sessions to test. Each has fewer than 12 inputs.
 const PROPTEST_CASES: u32 = 200;

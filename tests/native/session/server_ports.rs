@@ -1,13 +1,11 @@
 //! Tests for the logic that both modes of `etcdscope-serve` share: the queue of control commands,
 //! and the limit on history.
 
-use etcdscope::{
-    etcd::api::PutRequest,
-    session::{ExternalAction, ExternalCall, Input, Seek, Session},
-    units::Micros,
-};
+use etcd::api::PutRequest;
 use prost::Message;
 use server_protocol::{ControlQueue, HistoryBudget, PortEvent, PortRequest};
+use session::{ExternalAction, ExternalCall, Input, Seek, Session};
+use units::Micros;
 
 use super::{advance, ready_session, stdout_of};
 

@@ -2,7 +2,7 @@
 //! damage.
 
 use super::*;
-use etcdscope::session::{
+use session::{
     link::{LinkError, fragment, packed, validate_script},
     script::Playback,
 };

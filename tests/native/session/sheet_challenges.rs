@@ -5,14 +5,12 @@ use super::{
     advance,
     challenges::{load_course_database, run_commands_and_evaluate},
 };
-use etcdscope::{
-    session::{
-        Navigation, Seek, Session,
-        sheet::{Attempt, Experiment, Outcome, Sheet, Submission},
-        task::{START_TIME, Task, TaskKind},
-    },
-    units::Micros,
+use session::{
+    Navigation, Seek, Session,
+    sheet::{Attempt, Experiment, Outcome, Sheet, Submission},
+    task::{START_TIME, Task, TaskKind},
 };
+use units::Micros;
 
 const STUDENT: &str = "Ada Lovelace";
 

@@ -1,7 +1,7 @@
 //! The shell says so when it lacks one of bash's variables, or changes what a command means.
 
 use super::*;
-use etcdscope::session::commands::Notice;
+use session::commands::Notice;
 
 /// Returns the report of `line`, whose first line of stderr must be a notice that contains `subject`.
 #[track_caller]

@@ -150,7 +150,7 @@ fn version_8_script_needs_a_release() {
     let script = continued
         .to_script()
         .expect("the session is short")
-        .to_text(etcdscope::session::script::Style::Short);
+        .to_text(session::script::Style::Short);
     assert!(script.starts_with("etcdscope 9 release=legacy"), "{script}");
     assert_eq!(
         Session::from_script(&script)

@@ -2,7 +2,7 @@
 //! preserving files across replay and time travel.
 
 use super::*;
-use etcdscope::session::{Seek, view};
+use session::{Seek, view};
 
 const RESTORE_COMMAND: &str = "etcdutl snapshot restore s.db --name m1 --data-dir d1 \
                        --initial-cluster m1=http://127.0.0.1:12380,m2=http://127.0.0.1:22380 \

@@ -2,11 +2,9 @@
 //! file.
 
 use super::*;
-use etcdscope::{
-    etcd::{api::KeyValue, backend::Buckets},
-    session::view::{FieldValue, Storage, StorageQuery},
-};
+use etcd::{api::KeyValue, backend::Buckets};
 use prost::Message as _;
+use session::view::{FieldValue, Storage, StorageQuery};
 
 fn storage_view_of(session: &Session, member: usize, bucket: &'static str) -> Storage {
     let at = None;

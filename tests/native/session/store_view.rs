@@ -1,20 +1,21 @@
 //! Tests that the view model of the store diagram agrees with etcdctl's output.
 
 use super::*;
-use etcdscope::{
-    session::view::{Ending, EntryAction, StoreQuery, StoreView},
-    units::LeaseId,
-};
+use session::view::{Ending, EntryAction, StoreQuery, StoreView};
+use units::LeaseId;
 
 const KEYS: [&str; 6] = ["a", "a/1", "a/2", "b", "web/addr", "web/state"];
 
 fn query_store_view(session: &Session, until: Option<u64>, span: u64) -> StoreView {
-    session.store_view(&StoreQuery {
-        member: session.best_informed_member(),
-        until,
-        span,
-        ..StoreQuery::default()
-    })
+    session.build_store_view(
+        &StoreQuery {
+            member: session.best_informed_member(),
+            until,
+            span,
+            ..StoreQuery::default()
+        },
+        false,
+    )
 }
 
 fn random_command(session: &Session, rng: &mut Rng, number: u64) -> String {
@@ -40,7 +41,7 @@ fn random_command(session: &Session, rng: &mut Rng, number: u64) -> String {
 /// Formats the view's rows at `revision` in the same way as `etcdctl get` followed by
 /// [`KEY_FIELDS_PIPELINE`].
 fn format_rows_at(view: &StoreView, revision: u64) -> String {
-    let line = |row: &etcdscope::session::view::StoreRow| {
+    let line = |row: &session::view::StoreRow| {
         let value = row.value_at(revision)?;
         let [key, text] = [&row.key, &value.value].map(|bytes| String::from_utf8_lossy(bytes));
         let (create, modified) = (value.create_revision, value.mod_revision);

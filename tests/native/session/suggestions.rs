@@ -1,14 +1,13 @@
 //! Tests for the suggested next command. Each suggestion works and leads to the next until all
 //! topics are covered, and a Redis command suggests a working etcd equivalent.
 
-use etcdscope::{
-    session::{
-        Session,
-        lesson::{LessonLine, Reason, SuggestedCommand},
-        view::LineKind,
-    },
-    units::Micros,
+use lesson::LessonLine;
+use session::{
+    Session,
+    play::{self, Reason, SuggestedCommand},
+    view::LineKind,
 };
+use units::Micros;
 
 use super::{SHELL, advance, ready_session, stdout_of, submit};
 
@@ -38,9 +37,8 @@ fn run_suggestion(session: &mut Session, next: &SuggestedCommand) {
         text: next.line.clone(),
         ..LessonLine::default()
     };
-    for action in line.actions(session) {
-        #[expect(deprecated, reason = "the released lesson API returns actions")]
-        session.apply(action).expect(&next.line);
+    for input in play::inputs_for_command(&line, session) {
+        session.apply_input(input).expect(&next.line);
     }
     wait_until_idle(session);
 }

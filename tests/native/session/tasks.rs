@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use super::{player::load_lesson, run};
-use etcdscope::proof::validator;
 use lesson::{CORE, Lesson, LessonErrorKind, parse};
+use proof::validator;
 use session::{
     Session,
     play::{self, Player, TaskStatus},
@@ -265,10 +265,6 @@ fn invalid_tasks_are_reported_with_their_line() {
         first_error(&format!("{TASK}keep role infra1 leader")),
         Some((11, Form(_)))
     ));
-    assert!(
-        session::lesson::parse("task", TASK).is_err(),
-        "the released types have no tasks"
-    );
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Tests for time travel: seeking to any earlier moment, branches with independent futures, and the
 //! marks on the timeline.
 
-use etcdscope::session::{
+use session::{
     Seek,
     view::{ElectionOutlook, Landmark, Power, Span},
 };
@@ -355,7 +355,7 @@ fn timeline_shows_terms_faults_leases_commands_and_commits() {
 
 #[test]
 fn timeline_shows_scheduled_expiries_and_timeouts() {
-    use etcdscope::session::view::ScheduledKind;
+    use session::view::ScheduledKind;
     let mut session = ready_session();
     submit(&mut session, SHELL, "lease grant 60");
     advance(&mut session, Micros::from_ms(500));
@@ -388,7 +388,7 @@ fn transcript_splits_into_past_and_future_lines_after_a_rewind() {
         session.shell_lines_after_playhead(SHELL),
     );
     assert!(!past.is_empty() && !future.is_empty());
-    let texts = |lines: &[etcdscope::session::view::Line]| {
+    let texts = |lines: &[session::view::Line]| {
         lines
             .iter()
             .map(|line| line.text.clone())

@@ -4,12 +4,11 @@
 use std::sync::Arc;
 
 use super::*;
-use etcdscope::{
-    proof::lessons::validate,
-    session::{
-        lesson::{Guide, Lesson, LessonErrorKind, TOUR, parse},
-        view::Power,
-    },
+use lesson::{Lesson, LessonErrorKind, TOUR, parse};
+use proof::validator::validate;
+use session::{
+    play::{self, Player},
+    view::Power,
 };
 
 use crate::tier::by_tier;
@@ -18,14 +17,22 @@ fn parse_tour() -> Arc<Lesson> {
     Arc::new(parse("tour", TOUR).expect("the tour parses"))
 }
 
-/// Starts the tour on a session that has already been running for the `idle` duration.
-fn start_tour(idle: Micros) -> (Guide, Session) {
-    let mut session = Session::with_ready_cluster(Config::tutorial());
-    advance(&mut session, idle);
-    (Guide::new(parse_tour(), &session), session)
+fn stage_of(player: &Player) -> &lesson::Stage {
+    let mut stages = player.lesson().stages();
+    stages
+        .nth(player.index())
+        .expect("the tour has this stage")
+        .1
 }
 
-fn play_current_tour_scene(guide: &mut Guide, session: &mut Session) {
+/// Starts the tour on a session that has already been running for the `idle` duration.
+fn start_tour(idle: Micros) -> (Player, Session) {
+    let mut session = Session::with_ready_cluster(Config::tutorial());
+    advance(&mut session, idle);
+    (Player::new(parse_tour(), &session), session)
+}
+
+fn play_current_tour_scene(guide: &mut Player, session: &mut Session) {
     guide
         .press(session)
         .expect("the branch limit is not reached");
@@ -34,11 +41,11 @@ fn play_current_tour_scene(guide: &mut Guide, session: &mut Session) {
         .expect("the branch limit is not reached");
 }
 
-fn play_tour_until_scene(title: &str, guide: &mut Guide, session: &mut Session) {
-    while guide.stage().title.en != title {
+fn play_tour_until_scene(title: &str, guide: &mut Player, session: &mut Session) {
+    while stage_of(&guide).title.en != title {
         assert!(!guide.is_at_end(), "there is no stage {title}");
         play_current_tour_scene(guide, session);
-        assert!(!guide.has_rewound(), "{}", guide.stage().title.en);
+        assert!(!guide.has_rewound(), "{}", stage_of(&guide).title.en);
     }
 }
 
@@ -60,8 +67,8 @@ fn stored_value(session: &Session, key: &str) -> Option<String> {
     Some(String::from_utf8_lossy(&pair.value).into_owned())
 }
 
-fn assert_caption_has_no_placeholders(guide: &Guide) {
-    for text in &guide.stage().says {
+fn assert_caption_has_no_placeholders(guide: &Player) {
+    for text in &stage_of(&guide).says {
         for text in [&text.en, &text.zh] {
             let filled = guide.variables().substitute(text);
             assert!(!filled.contains('$'), "{filled}");
@@ -86,14 +93,18 @@ fn tour_reaches_the_same_result_however_long_the_user_pauses() {
         let (mut guide, mut session) = start_tour(Micros(rng.below(20_000_000)));
         while !guide.is_at_end() {
             assert_caption_has_no_placeholders(&guide);
-            if guide.stage().flows {
+            if stage_of(&guide).flows {
                 advance(&mut session, Micros(rng.below(12_000_000)));
             }
             let step = guide.step();
             play_current_tour_scene(&mut guide, &mut session);
             assert!(!guide.has_rewound(), "seed {seed}, step {step}");
         }
-        assert_eq!(session.progress(&parse_tour()), [true; 8], "seed {seed}");
+        assert_eq!(
+            play::progress(&session, &parse_tour()),
+            [true; 8],
+            "seed {seed}"
+        );
         assert_eq!(stored_value(&session, "hello").as_deref(), Some("milk"));
         // Revision 1, plus six puts, the lease expiry, and two more puts.
         assert_eq!(session.cluster().revision, 10, "seed {seed}");
@@ -118,7 +129,7 @@ fn each_tour_scene_ends_in_the_same_state_at_any_frame_rate() {
             session.hash(),
             skipped_session.hash(),
             "{}",
-            guide.stage().title.en
+            stage_of(&guide).title.en
         );
     }
 }
@@ -178,7 +189,7 @@ fn user_fault_that_would_break_the_tour_is_rewound_and_kept_on_a_branch() {
     run_user_command(&mut session, "sim kill infra3");
     play_current_tour_scene(&mut guide, &mut session);
     assert!(guide.has_rewound());
-    assert_eq!(guide.stage().title.en, "Read the past");
+    assert_eq!(stage_of(&guide).title.en, "Read the past");
     assert_eq!(session.cluster().members[2].power, Power::Up);
     session
         .navigate(Navigation::Switch {
@@ -228,7 +239,11 @@ fn tour_finishes_whatever_the_user_types() {
             play_current_tour_scene(&mut guide, &mut session);
             assert_caption_has_no_placeholders(&guide);
         }
-        assert!(guide.is_at_end(), "seed {seed}: {}", guide.stage().title.en);
+        assert!(
+            guide.is_at_end(),
+            "seed {seed}: {}",
+            stage_of(&guide).title.en
+        );
         assert_eq!(stored_value(&session, "web/addr"), None, "seed {seed}");
     }
 }
@@ -248,23 +263,23 @@ fn saved_tour_resumes_at_the_start_of_the_scene_that_was_playing() {
     });
     assert!(guide.is_playing());
     let mut restored = replay_branch(&session);
-    let mut resumed = Guide::decode(parse_tour(), &guide.encode(), &mut restored)
+    let mut resumed = Player::decode(parse_tour(), &guide.encode(), &mut restored)
         .expect("the encoded guide decodes");
     assert_eq!(
-        (resumed.stage().title.en.as_str(), restored.hash()),
+        (stage_of(&resumed).title.en.as_str(), restored.hash()),
         ("Silence", before)
     );
     play_tour_until_scene("That is etcd", &mut resumed, &mut restored);
     assert_eq!(
-        Guide::decode(parse_tour(), "waiting 1.x.3", &mut restored),
+        Player::decode(parse_tour(), "waiting 1.x.3", &mut restored),
         None
     );
 }
 
 /// Returns the guide and the session as a reload restores them.
-fn reload(guide: &Guide, session: &Session) -> (Guide, Session) {
+fn reload(guide: &Player, session: &Session) -> (Player, Session) {
     let mut restored = replay_branch(session);
-    let resumed = Guide::decode(parse_tour(), &guide.encode(), &mut restored)
+    let resumed = Player::decode(parse_tour(), &guide.encode(), &mut restored)
         .expect("the encoded guide decodes");
     (resumed, restored)
 }
@@ -287,7 +302,7 @@ fn reload_during_any_stage_keeps_the_readers_commands_and_finishes_the_stage() {
             }
             submit(&mut session, SHELL, "etcdctl put mine 1");
             let (mut resumed, mut restored) = reload(&guide, &session);
-            let moment = format!("{} after {steps} steps", guide.stage().title.en);
+            let moment = format!("{} after {steps} steps", stage_of(&guide).title.en);
             assert_eq!(restored.hash(), session.hash(), "{moment}");
             guide.skip(&mut session).expect("the stage ends");
             resumed.skip(&mut restored).expect("the stage ends");
@@ -319,7 +334,7 @@ fn reload_keeps_a_write_that_the_tour_has_postponed() {
                 stored_value(&restored, "mine").as_deref(),
                 Some("1"),
                 "{}",
-                guide.stage().title.en
+                stage_of(&guide).title.en
             );
             reloads += 1;
         }

@@ -1,6 +1,6 @@
 //! Drives a session as the playground does.
 
-use etcdscope::session::{
+use session::{
     ALL_MEMBERS,
     model::{ConsoleEntry, ConsoleQuery, EntryContent},
     script::parse_new_settings,

@@ -1,6 +1,6 @@
 //! Tests for undo and redo, and for what a shared session leaves out.
 
-use etcdscope::session::{Seek, play};
+use session::{Seek, play};
 
 use super::*;
 use crate::tier::by_tier;

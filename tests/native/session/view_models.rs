@@ -1,7 +1,7 @@
 //! Tests for the view models that a session provides to the web app and to embedders.
 
 use super::*;
-use etcdscope::session::script;
+use session::script;
 
 #[test]
 fn ready_cluster_has_the_tutorial_member_ids_and_leader() {

@@ -1,7 +1,7 @@
 //! Tests for the wait reason that a shell reports at each stage of a request.
 
 use super::*;
-use etcdscope::units::Term;
+use units::Term;
 
 fn wait_reason(session: &Session, shell: &str) -> Option<Waiting> {
     session.shell(shell).and_then(|shell| shell.waiting)
@@ -215,13 +215,13 @@ fn request_trace_includes_the_wait_reason() {
     assert!(matches!(expected, Some(Waiting::Commit(_))), "{expected:?}");
     let mut lines = session.shell_lines_from(SHELL, 0).into_iter().rev();
     let line = lines.find(|line| line.kind == LineKind::Command);
-    let target = etcdscope::session::view::TraceTarget::Line {
+    let target = session::view::TraceTarget::Line {
         shell: SHELL.to_owned(),
         line: line.expect("the transcript has the command").id,
     };
     assert_eq!(session.request_trace(&target).waiting, expected);
-    let entry = etcdscope::session::view::TraceTarget::Entry(Index(9), Term(2));
+    let entry = session::view::TraceTarget::Entry(Index(9), Term(2));
     assert_eq!(session.request_trace(&entry).waiting, expected);
-    let old = etcdscope::session::view::TraceTarget::Entry(Index(8), Term(2));
+    let old = session::view::TraceTarget::Entry(Index(8), Term(2));
     assert_eq!(session.request_trace(&old).waiting, None);
 }

@@ -67,7 +67,7 @@ impl Reader {
         Self { player, session }
     }
 
-    fn store(&self) -> &etcdscope::etcd::store::Store {
+    fn store(&self) -> &etcd::store::Store {
         let node = self
             .session
             .world()

@@ -2,7 +2,7 @@
 //! printed.
 
 use super::*;
-use etcdscope::session::view::{WatchMessageKind, Watcher, WatcherSyncState};
+use session::view::{WatchMessageKind, Watcher, WatcherSyncState};
 
 /// The writes of one sequential client, in order, as `(key, is_delete)`. The first write creates
 /// revision 2.
@@ -167,7 +167,7 @@ fn busy_watcher_keeps_its_start_revision_and_totals() {
 #[test]
 fn a_watch_from_a_future_revision_gets_nothing_from_before_its_start() {
     let mut config = Config::tutorial();
-    config.flags.release = etcdscope::units::Release::V3_7;
+    config.flags.release = units::Release::V3_7;
     config.flags.watch_progress = Micros::from_ms(200);
     let mut session = Session::with_ready_cluster(config);
     let endpoints = "--endpoints=127.0.0.1:22379,127.0.0.1:32379";

@@ -3,15 +3,14 @@
 
 use super::*;
 use crate::tier::by_tier;
-use etcdscope::session::view::{FailureDetails, RecordKind, WriteOutcome, WriteStatus};
+use session::view::{FailureDetails, RecordKind, WriteOutcome, WriteStatus};
 
 /// Finds the last command in `shell` that contains `text`, and returns its failure details,
 /// including the outcome of each write that got no response.
 fn failure_details_of_command(session: &Session, shell: &str, text: &str) -> FailureDetails {
     let lines = session.shell_lines_from(shell, 0);
-    let is_match = |line: &&etcdscope::session::view::Line| {
-        line.kind == LineKind::Command && line.text.contains(text)
-    };
+    let is_match =
+        |line: &&session::view::Line| line.kind == LineKind::Command && line.text.contains(text);
     let line = lines
         .iter()
         .rev()
@@ -86,7 +85,7 @@ fn isolated_leaders_write_is_pending_and_then_replaced_by_another_entry() {
         .as_ref()
         .expect("a leader's entry replaced the dropped one");
     assert_eq!((Some(leader), *led), (by.leader.as_ref(), term));
-    let thing = etcdscope::session::view::TraceTarget::Entry(entry.0, entry.1);
+    let thing = session::view::TraceTarget::Entry(entry.0, entry.1);
     let trace = session.request_trace(&thing);
     assert_eq!(
         trace.command.expect("the trace has a command").text,
@@ -295,7 +294,7 @@ fn rewound_session_shows_both_the_pending_and_the_eventual_outcome() {
     let settled = session.now();
     submit(&mut session, SHELL, "sim heal");
     advance_secs(&mut session, 2);
-    let seek = |to| Navigation::Seek(etcdscope::session::Seek::To(to));
+    let seek = |to| Navigation::Seek(session::Seek::To(to));
     session
         .navigate(seek(then))
         .expect("the time is within the session's history");

@@ -4,11 +4,9 @@
 
 use std::{env, fs, ops::Range};
 
-use etcdscope::{
-    session::{Input, SCRIPT_SHELL, Session},
-    sim::Config,
-    units::Rng,
-};
+use session::{Input, SCRIPT_SHELL, Session};
+use sim::Config;
+use units::Rng;
 
 use super::{fixture_dir, repl, run_in_real_bash};
 use crate::common::bash::{run_script, run_script_in_shell};

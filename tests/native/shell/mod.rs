@@ -14,7 +14,8 @@ use std::{
     thread,
 };
 
-use etcdscope::{session::Session, sim::Config};
+use session::Session;
+use sim::Config;
 
 use crate::common::bash::run_script;
 

@@ -1,7 +1,7 @@
 //! Generates random shell scripts from a grammar. The same seed always gives the same script. Every
 //! script terminates, needs only a directory of its own, and has deterministic output.
 
-use etcdscope::units::Rng;
+use units::Rng;
 
 /// The names of the generated script's string variables.
 const STRING_VARIABLES: [&str; 4] = ["a", "b", "c", "name"];

@@ -1,7 +1,8 @@
 //! One test for each way in which published tutorials are written.
 
 use super::{Reader, assert_runs_everywhere, check, state};
-use etcdscope::{article::Mode, sim::Config};
+use article::Mode;
+use sim::Config;
 
 fn post(blocks: &[&str]) -> String {
     let fenced: Vec<_> = blocks

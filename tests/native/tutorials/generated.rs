@@ -1,12 +1,10 @@
 //! Writes random sessions up as posts, and runs the posts in other clusters.
 
 use super::{assert_runs_everywhere, check, exec, state};
-use etcdscope::{
-    article::Verdict,
-    session::Session,
-    sim::Config,
-    units::{Micros, Rng},
-};
+use article::Verdict;
+use session::Session;
+use sim::Config;
+use units::{Micros, Rng};
 
 use crate::tier::by_tier;
 

@@ -3,12 +3,10 @@
 mod cases;
 mod generated;
 
-use etcdscope::{
-    article::{Adapter, Article, ArticleChecker, BlockKind, Mode, Runner, RunnerRequest},
-    session::{Input, Session, Status},
-    sim::Config,
-    units::{Micros, Release},
-};
+use article::{Adapter, Article, ArticleChecker, BlockKind, Mode, Runner, RunnerRequest};
+use session::{Input, Session, Status};
+use sim::Config;
+use units::{Micros, Release};
 
 fn check(post: &str) -> ArticleChecker {
     let mut checker = ArticleChecker::new(post, Release::default());

@@ -2,11 +2,8 @@
 
 use std::rc::Rc;
 
-use etcdscope::{
-    raft::Role,
-    session::view::{self, MessageKind, Power},
-    units::{Index, Micros, NodeId, Term},
-};
+use raft::Role;
+use session::view::{self, MessageKind, Power};
 use ui_base::{
     drawing::geometry::{
         links::message_path_between,
@@ -19,6 +16,7 @@ use ui_cluster::stage::{
     layer::{ProtocolLayer, render_layer},
     ring,
 };
+use units::{Index, Micros, NodeId, Term};
 
 use super::{chinese_strings, count_matches, english_strings, render_html};
 

@@ -1,18 +1,16 @@
 //! Tests the cluster panels' strings that are computed, or that must cover a list.
 
 use check_worker::{WorkerMessage, search_progress_message};
-use etcdscope::{
-    proof::{
-        checkers::{Invariant, LogViolation, Violation},
-        search,
-    },
-    units::{Index, Term},
+use proof::{
+    checkers::{Invariant, LogViolation, Violation},
+    search,
 };
 use ui_base::i18n::Language;
 use ui_cluster::i18n::{
     ClusterStrings as _,
     invariants::{invariant_statement, violation_symptom},
 };
+use units::{Index, Term};
 
 #[test]
 fn every_invariant_has_a_statement_and_symptom_in_both_languages() {

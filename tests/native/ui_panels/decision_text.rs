@@ -4,13 +4,11 @@
 
 use std::collections::BTreeSet;
 
-use etcdscope::{
-    raft::Rules,
-    session::{Input, Session, view::Wait, view::Waiting},
-    sim::{Decision, DecisionRecord},
-    units::{Index, Micros, Say as _, Speech, Term},
-};
+use raft::Rules;
+use session::{Input, Session, view::Wait, view::Waiting};
+use sim::{Decision, DecisionRecord};
 use ui_cluster::decisions::count_repeats;
+use units::{Index, Micros, Say as _, Speech, Term};
 
 use super::sample_decisions::{INDEX_A, NODE_A, TERM, member_name, sample_decisions};
 
@@ -234,7 +232,7 @@ fn in_flight_message_shows_why_it_was_sent_and_how_the_receiver_will_react() {
             let name = message.name;
             let on_arrival = session.predict_receiver_decisions(message.id);
             let power = session.cluster().members[message.to].power;
-            if power != etcdscope::session::view::Power::Up {
+            if power != session::view::Power::Up {
                 assert_eq!(on_arrival, None, "nobody hears it");
             }
             if let ("MsgPreVote", Some(on_arrival)) = (name, on_arrival) {

@@ -1,6 +1,5 @@
 //! Tests for the layout calculations that position members, labels, clients and menus.
 
-use etcdscope::units::Micros;
 use ui_base::drawing::geometry::{
     Point, Rect, Size,
     clients::{client_height, place_clients},
@@ -11,6 +10,7 @@ use ui_base::drawing::geometry::{
     menu, round_down_to_quarter,
     text::elide_middle,
 };
+use units::Micros;
 
 #[test]
 fn members_fit_in_the_cluster_diagram_without_overlapping() {

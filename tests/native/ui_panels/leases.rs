@@ -3,12 +3,10 @@
 use std::rc::Rc;
 
 use bytes::Bytes;
-use etcdscope::{
-    session::view,
-    units::{LeaseId, Micros},
-};
+use session::view;
 use ui_base::i18n::Strings;
 use ui_store::leases::panel::{LeasePanel, use_lease_panel};
+use units::{LeaseId, Micros};
 
 use yew::prelude::*;
 

@@ -1,11 +1,8 @@
 //! Tests for injecting network faults in the cluster diagram: drawing a line across links, and the
 //! menus of links and messages.
 
-use etcdscope::{
-    session::view::{self, Power},
-    sim::Delay,
-    units::Micros,
-};
+use session::view::{self, Power};
+use sim::Delay;
 use ui_base::drawing::geometry::{
     Point,
     cut::{connected_groups, crossed_links},
@@ -20,6 +17,7 @@ use ui_cluster::diagram::{
     partition_dialog::render_partition_dialog,
 };
 use ui_cluster::stage::cut_gesture::{plan_link_cuts_for_dragged_line, render_cut_preview};
+use units::Micros;
 use yew::{Callback, Html, NodeRef};
 
 use super::{

@@ -3,11 +3,8 @@
 
 use std::rc::Rc;
 
-use etcdscope::{
-    session::view::{self, DiskState, Power},
-    sim::{Delay, Exit},
-    units::{Index, Micros, NodeId},
-};
+use session::view::{self, DiskState, Power};
+use sim::{Delay, Exit};
 use ui_base::{
     drawing::geometry::{
         members::{Detail, Layout},
@@ -25,6 +22,7 @@ use ui_cluster::{
     i18n::ClusterStrings as _,
     stage::layer::{ProtocolLayer, render_layer},
 };
+use units::{Index, Micros, NodeId};
 use yew::{Callback, Html, NodeRef};
 
 use super::{

@@ -1,11 +1,9 @@
 //! The Raft log's descriptions of entries, and its keyboard control.
 
-use etcdscope::{
-    raft::ProgressState,
-    session::view::{self, EntryState, RecordKind},
-    units::{Index, Micros, Term},
-};
+use raft::ProgressState;
+use session::view::{self, EntryState, RecordKind};
 use ui_cluster::log::{detail, labels, protocol};
+use units::{Index, Micros, Term};
 
 use super::{chinese_strings, english_strings};
 

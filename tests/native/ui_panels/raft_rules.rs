@@ -1,7 +1,9 @@
 //! Tests for the UI text of the Raft rules that can be disabled, of the invariants and of the
 //! cluster settings.
 
-use etcdscope::{proof::checkers::Invariant, raft::Rules, session::script};
+use proof::checkers::Invariant;
+use raft::Rules;
+use session::script;
 use ui_cluster::{
     checks::SETTINGS,
     i18n::{ClusterStrings as _, invariants::invariant_statement, rules::rule_source},

@@ -1,12 +1,10 @@
 //! Tests for the request trace bar: the labels and targets of its links.
 
 use bytes::Bytes;
-use etcdscope::{
-    session::view::{RecordKind, TypedCommand},
-    units::{Index, LeaseId, Revision, Term},
-};
+use session::view::{RecordKind, TypedCommand};
 use ui_host::follow::{RequestTrace, Subject};
 use ui_host::trace_bar::breadcrumbs;
+use units::{Index, LeaseId, Revision, Term};
 
 use super::{chinese_strings, english_strings};
 

@@ -1,12 +1,10 @@
 //! Tests for the inspector of a key.
 
 use bytes::Bytes;
-use etcdscope::{
-    session::{Input, Session},
-    sim::Config,
-    units::Micros,
-};
+use session::{Input, Session};
+use sim::Config;
 use ui_store::store::inspector::{Context, key};
+use units::Micros;
 
 use super::{chinese_strings, count_matches, english_strings, render_html};
 

@@ -2,15 +2,13 @@
 //! why. The fields have distinct numbers, so that tests can find each one in the text that explains
 //! the decision.
 
-use etcdscope::{
-    raft::{
-        CampaignRefusal as Campaign, ChangeError, ChangeRefusal as Change, Ignored,
-        ProposalRefusal as Proposal, ReadWait, SnapshotRefusal, TransferAbort as Abort,
-        TransferRefusal as Transfer, VoteRefusal,
-    },
-    sim::Decision,
-    units::{Index, LeaseId, Micros, NodeId, Term},
+use raft::{
+    CampaignRefusal as Campaign, ChangeError, ChangeRefusal as Change, Ignored,
+    ProposalRefusal as Proposal, ReadWait, SnapshotRefusal, TransferAbort as Abort,
+    TransferRefusal as Transfer, VoteRefusal,
 };
+use sim::Decision;
+use units::{Index, LeaseId, Micros, NodeId, Term};
 
 pub(super) const TERM: Term = Term(41);
 const OWN_TERM: Term = Term(43);

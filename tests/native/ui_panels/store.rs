@@ -1,14 +1,11 @@
 //! Tests for the store diagram: rendering from fixed views, and keyboard navigation.
 
 use bytes::Bytes;
-use etcdscope::{
-    session::{
-        model::{LeaseModel, Row, StoreModel},
-        view::{Ending, KeyVersion},
-    },
-    units::LeaseId,
-};
 use playground_logic::Subject;
+use session::{
+    model::{LeaseModel, Row, StoreModel},
+    view::{Ending, KeyVersion},
+};
 use ui_base::{drawing::geometry::Size, i18n::Strings};
 use ui_host::host::{Host, initial_session};
 use ui_store::{
@@ -19,6 +16,7 @@ use ui_store::{
         state::DiagramState,
     },
 };
+use units::LeaseId;
 
 use super::{chinese_strings, count_matches, english_strings, render_html};
 

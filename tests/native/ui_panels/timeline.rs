@@ -1,11 +1,8 @@
 //! Tests for the timeline: term bands, marks, label collisions, scheduled events and branches.
 
-use etcdscope::{
-    session::view::{
-        BranchSummary, Cluster, CommandMark, CommitMark, FaultEvent, FaultSpan, LeaseSpan, Member,
-        RecordKind, Scheduled, ScheduledKind, TermSpan, Timeline,
-    },
-    units::{Index, LeaseId, Micros, Term},
+use session::view::{
+    BranchSummary, Cluster, CommandMark, CommitMark, FaultEvent, FaultSpan, LeaseSpan, Member,
+    RecordKind, Scheduled, ScheduledKind, TermSpan, Timeline,
 };
 use ui_base::{
     drawing::geometry::time::{Lane, TimeWindow, visible_lanes},
@@ -16,6 +13,7 @@ use ui_cluster::timeline::{
     playhead::slider_value_text,
 };
 use ui_host::follow::RequestTrace;
+use units::{Index, LeaseId, Micros, Term};
 
 use super::{chinese_strings, count_matches, english_strings, render_html};
 

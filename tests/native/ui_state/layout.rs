@@ -1,14 +1,12 @@
 //! The playground's layout and the dragged edges.
 
-use etcdscope::{
-    session::Session,
-    units::{Index, Term},
-};
 use playground_logic::Subject;
+use session::Session;
 use ui_base::command::{
     EdgePositions, InspectorTab, LayoutCommand, PanelId, PhonePicture, SidePanel, Splitter,
     UiCommand,
 };
+use units::{Index, Term};
 
 use super::host_after;
 

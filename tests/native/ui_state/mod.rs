@@ -5,12 +5,10 @@ mod rendering;
 mod selection;
 mod shortcuts;
 
-use etcdscope::{
-    session::{Input, Session},
-    sim::Config,
-    units::Micros,
-};
+use session::{Input, Session};
+use sim::Config;
 use ui_host::host::Host;
+use units::Micros;
 
 /// Returns a host in whose session each line was submitted and given 500 ms to run.
 fn host_after(lines: &[&str]) -> Host {

@@ -1,9 +1,10 @@
 //! Which components a change renders again. A component renders when its host handle changes.
 
-use etcdscope::{session::PaneData, units::Micros};
 use playground_logic::Subject;
+use session::PaneData;
 use ui_base::command::UiCommand;
 use ui_host::host::{Host, PlaybackClock, Speed};
+use units::Micros;
 
 use super::host_after;
 

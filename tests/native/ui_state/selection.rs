@@ -1,12 +1,10 @@
 //! The selection, its history, and what the panels derive from it.
 
-use etcdscope::{
-    session::Session,
-    units::{Index, Revision, Term},
-};
 use playground_logic::Subject;
+use session::Session;
 use ui_base::command::{InspectorTab, LayoutCommand, UiCommand, UiState};
 use ui_host::follow::SharedSelection;
+use units::{Index, Revision, Term};
 
 use super::host_after;
 

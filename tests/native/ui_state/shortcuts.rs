@@ -1,6 +1,6 @@
 //! The single-key shortcuts.
 
-use etcdscope::session::view::Landmark;
+use session::view::Landmark;
 use ui_base::command::UiCommand;
 
 #[test]

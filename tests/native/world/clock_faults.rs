@@ -1,7 +1,8 @@
 //! Tests for clock drift and skew: which behavior depends on a member's clock, and which does not.
 
 use super::*;
-use etcdscope::{raft::Role, sim::FaultError};
+use raft::Role;
+use sim::FaultError;
 
 fn advance_secs(world: &mut World, seconds: u64) {
     world.advance_to(world.now() + Micros::from_secs(seconds));
@@ -131,7 +132,7 @@ fn heal_clears_clock_and_disk_faults() {
     for heal in [Fault::Machine(1, MachineFault::Heal), Fault::HealAll] {
         let mut world = booted_world(Config::tutorial());
         let untouched = world.hash();
-        let delay = etcdscope::sim::Delay {
+        let delay = sim::Delay {
             base: Micros::from_ms(50),
             spread: Micros::from_ms(20),
         };

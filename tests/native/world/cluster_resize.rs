@@ -1,13 +1,10 @@
 //! Tests for adding members to and removing members from a running cluster.
 
-use etcdscope::{
-    etcd::api::{self, Error, Request, Response},
-    sim::{
-        Config, Delay, Exit, Fault, FaultError, LinkFault, MembershipState, Power, ProcessFault,
-        World,
-    },
-    units::{InputFormat, Micros, NodeId},
+use etcd::api::{self, Error, Request, Response};
+use sim::{
+    Config, Delay, Exit, Fault, FaultError, LinkFault, MembershipState, Power, ProcessFault, World,
 };
+use units::{InputFormat, Micros, NodeId};
 
 use super::{
     call_endpoint, get_request, leader_index,
@@ -297,7 +294,7 @@ fn new_member_can_reuse_the_machine_of_a_removed_member() {
     ));
     assert_ne!(old, new);
     assert_eq!((world.nodes().len(), member_id(&world, 2)), (3, new));
-    let wipe = Fault::Machine(2, etcdscope::sim::MachineFault::WipeDisk);
+    let wipe = Fault::Machine(2, sim::MachineFault::WipeDisk);
     world.fault(&wipe).expect("the old data is there");
     // The machine already has a name, so `sim start infra3` is a restart.
     world

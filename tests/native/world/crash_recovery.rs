@@ -1,10 +1,8 @@
 //! Tests for the data that members lose and recover after crashes, freezes and partitions.
 
 use super::*;
-use etcdscope::{
-    sim::{Delay, Payload},
-    units::Release,
-};
+use sim::{Delay, Payload};
+use units::Release;
 
 fn assert_members_agree(world: &World) {
     let hashes: Vec<u64> = world.nodes().map(|node| node.state().hash()).collect();

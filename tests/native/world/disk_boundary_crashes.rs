@@ -10,10 +10,8 @@
 use std::collections::BTreeMap;
 
 use super::*;
-use etcdscope::{
-    raft::Role,
-    sim::{Exit, Node},
-};
+use raft::Role;
+use sim::{Exit, Node};
 
 const OPERATION_COUNT: usize = 200;
 const KEY_COUNT: usize = 20;

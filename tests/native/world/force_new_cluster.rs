@@ -1,7 +1,7 @@
 //! Tests for `--force-new-cluster` and for members with a damaged WAL.
 
 use super::*;
-use etcdscope::sim::{Exit, FaultError, Node, Power};
+use sim::{Exit, FaultError, Node, Power};
 
 fn inject_faults(world: &mut World, faults: &[Fault]) {
     for fault in faults {

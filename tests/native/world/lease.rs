@@ -132,7 +132,7 @@ fn renewed_lease_expires_when_leader_only_expiry_is_disabled() {
 fn leader_only_expiry_can_be_toggled_at_runtime() {
     let mut world = booted_world(Config::tutorial());
     grant_lease(&mut world, "127.0.0.1:2379", 60);
-    let rule = etcdscope::raft::Rules::ALL
+    let rule = raft::Rules::ALL
         .iter()
         .position(|(name, _)| *name == "leader-expires-leases")
         .expect("the rule exists");

@@ -1,7 +1,7 @@
 //! Tests for link faults that TCP would never produce: duplicated and reordered messages.
 
 use super::*;
-use etcdscope::sim::{Delay, Packet};
+use sim::{Delay, Packet};
 
 fn inject_on_every_link(world: &mut World, fault: impl Fn(usize, usize) -> Fault) {
     for from in 0..3 {

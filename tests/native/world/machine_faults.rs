@@ -2,7 +2,7 @@
 //! etcd process's reaction to them.
 
 use super::*;
-use etcdscope::sim::{Delay, Exit, FaultError, Node};
+use sim::{Delay, Exit, FaultError, Node};
 
 fn node(world: &World, member: usize) -> &Node {
     world.node(member).expect("the member exists")

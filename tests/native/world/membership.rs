@@ -1,11 +1,9 @@
 //! Tests for membership changes and leadership transfer: the checks that etcd makes before and
 //! while applying a change, and the errors that it returns.
 
-use etcdscope::{
-    etcd::api::{self, Error, Request, Response},
-    sim::{Config, Exit, Fault, LinkFault, ProcessFault, World},
-    units::{Micros, NodeId, Release},
-};
+use etcd::api::{self, Error, Request, Response};
+use sim::{Config, Exit, Fault, LinkFault, ProcessFault, World};
+use units::{Micros, NodeId, Release};
 
 use super::{booted_world, call_endpoint, get_request, leader_index, put_request};
 
@@ -272,7 +270,7 @@ fn proposals_are_dropped_during_leadership_transfer() {
     let target = member_id(&world, to);
     let from = world.config().members[old].client_url.clone();
     world.fault(&Fault::Isolate(to)).expect("the member exists");
-    let owner = etcdscope::sim::Owner(77);
+    let owner = sim::Owner(77);
     let timeout = Micros::from_secs(5);
     world.call(
         (owner, 1),

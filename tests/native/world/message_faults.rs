@@ -2,7 +2,7 @@
 //! links.
 
 use super::*;
-use etcdscope::sim::{Delay, FaultError, Packet, PacketAction};
+use sim::{Delay, FaultError, Packet, PacketAction};
 
 /// Returns a cluster whose first put has just been proposed, and the ID of the `MsgApp` packet that
 /// is in flight to member 1.
@@ -29,7 +29,7 @@ fn world_with_append_in_flight() -> (World, u64) {
 }
 
 fn is_append_to_member_1(packet: &Packet) -> bool {
-    let etcdscope::sim::Payload::Raft(messages) = &packet.payload else {
+    let sim::Payload::Raft(messages) = &packet.payload else {
         return false;
     };
     let mut messages = messages.iter();

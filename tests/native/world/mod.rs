@@ -13,11 +13,9 @@ mod message_faults;
 mod txn;
 mod watch;
 
-use etcdscope::{
-    etcd::api::{self, Request, Response},
-    sim::{Config, Fault, LinkFault, MachineFault, Notice, Owner, ProcessFault, World},
-    units::{Index, Micros},
-};
+use etcd::api::{self, Request, Response};
+use sim::{Config, Fault, LinkFault, MachineFault, Notice, Owner, ProcessFault, World};
+use units::{Index, Micros};
 
 const RESPONSE_TIMEOUT: Micros = Micros::from_secs(30);
 

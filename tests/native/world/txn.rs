@@ -1,14 +1,12 @@
 //! Tests for transactions through the `World` API: validation, branch selection, and atomicity in a
 //! single revision.
 
-use etcdscope::{
-    etcd::api::{
-        self, Compare, CompareResult, CompareTarget, Error, Request, RequestOp, Response,
-        TxnRequest, TxnResponse, compare::TargetUnion, request_op, response_op,
-    },
-    sim::{Config, Fault, Notice, Owner, ProcessFault, World},
-    units::{Micros, Release},
+use etcd::api::{
+    self, Compare, CompareResult, CompareTarget, Error, Request, RequestOp, Response, TxnRequest,
+    TxnResponse, compare::TargetUnion, request_op, response_op,
 };
+use sim::{Config, Fault, Notice, Owner, ProcessFault, World};
+use units::{Micros, Release};
 
 use super::{booted_world, call_endpoint};
 

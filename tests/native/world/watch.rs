@@ -1,7 +1,7 @@
 //! Tests for watches: event order, past revisions, and failover to another member.
 
 use super::*;
-use etcdscope::etcd::api::{StreamRequest, StreamResponse, WatchCreateRequest};
+use etcd::api::{StreamRequest, StreamResponse, WatchCreateRequest};
 
 const WATCH_OWNER: Owner = Owner(1_000_000);
 

@@ -217,7 +217,6 @@ impl ArticleChecker {
     }
 
     /// Sets the function that turns snippets of Go into programs. Only the web app needs to.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_go_completer(mut self, completer: GoCompleter) -> Self {
         self.runner = self.runner.with_go_completer(completer);

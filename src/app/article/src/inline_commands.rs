@@ -8,9 +8,7 @@ use ctl::{flags::Flags, table::Program, tree};
 use units::Release;
 
 /// A complete command in a sentence, which no code block repeats.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct InlineCommand {
     pub text: String,
     /// The error with which etcdctl rejects the command's flags.
@@ -35,7 +33,6 @@ fn find_flag_error(command: &str, release: Release) -> Option<String> {
 
 impl Article {
     /// Returns a command in the inline code of a row of prose. One that etcdctl rejects comes first.
-    #[doc(hidden)]
     pub fn find_inline_command(&self, row: &str, release: Release) -> Option<InlineCommand> {
         let spans = row.split('`').skip(1).step_by(2);
         let commands = spans.filter_map(|code| {

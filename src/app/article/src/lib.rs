@@ -17,7 +17,6 @@ mod application;
 mod checker;
 mod comments;
 mod compare;
-mod compat;
 mod dependencies;
 mod directives;
 mod doubts;
@@ -51,14 +50,8 @@ pub use adapter::{Adapter, Preview, Proposal, Substitution};
 pub use checker::{ARTICLE_FILE, ArticleChecker};
 pub use comments::CommentStyle;
 pub use compare::{ClusterValueKind, Difference};
-#[doc(hidden)]
-pub use compat::root::*;
-pub use compat::runner::*;
-#[doc(hidden)]
 pub use go_blocks::GoCompleter;
-#[doc(hidden)]
 pub use inline_commands::InlineCommand;
-#[doc(hidden)]
 pub use page::{Attributes, BlockOutline, redirect_job};
 pub use plan::{Article, BlockSpan, OutputPlacement, PlannedCommand, SpanKind};
 pub use preconditions::PreexistingKey;

@@ -39,7 +39,6 @@ const HEALTHY_AFTER_SECS: u64 = 7;
 
 /// Who runs the commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Mode {
     /// The user pasted the text and types any passwords. A rejected command stops the rest, because
     /// it may have been a safety check.
@@ -56,7 +55,6 @@ pub enum Mode {
 
 /// What the caller of [`Runner::next_request`] has to do next.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum RunnerRequest {
     /// Apply an input that prepares a command or provides its input.
     Apply(Input),
@@ -78,7 +76,6 @@ pub enum RunnerRequest {
 
 /// How one of the article's commands ran.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Outcome {
     /// The command's index in [`Article::steps`].
     pub step: usize,
@@ -187,7 +184,6 @@ impl Runner {
     }
 
     /// Sets the function that turns snippets of Go into programs. Only the web app needs to.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_go_completer(mut self, completer: GoCompleter) -> Self {
         self.complete_go = completer;

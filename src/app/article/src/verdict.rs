@@ -55,7 +55,6 @@ sentences! {
 sentences! {
     /// Why a command that ran is [`Verdict::Elsewhere`]. Completes "not checked, because …".
     #[derive(Clone, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum SkipReason;
 
     /// No longer returned, because a missing wait is a difference. See [`Advice::MissingWait`].
@@ -95,7 +94,6 @@ sentences! {
 sentences! {
     /// Something for the author to change that is not the verdict on one command.
     #[derive(Clone, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum Advice;
 
     UnknownOption(name: String) "unknown option \"{name}\"", "未知的选项“{name}”";
@@ -254,7 +252,6 @@ impl ArticleChecker {
 
     /// If a watch was not checked because it starts after a write that it shows, returns the zero-based
     /// line of that write.
-    #[doc(hidden)]
     pub fn write_before_watch(&self, index: usize) -> Option<usize> {
         let is_live = self.skip_reason(index) == Some(&SkipReason::OtherTerminal)
             && self.article.steps[index].replayed_revision().is_none();

@@ -5,7 +5,6 @@
 //! the cluster. This crate must not access the host's file system or clock.
 
 mod bash;
-mod compat;
 mod confinement;
 mod dry_run;
 mod exported_session;
@@ -14,8 +13,6 @@ mod page;
 mod program;
 mod script;
 
-#[doc(hidden)]
-pub use compat::root::*;
 pub use page::{PageStrings, export_html_page};
 pub use program::export_go_program;
 pub use script::script;

@@ -4,8 +4,6 @@
 //! the member that received it has applied it. This module reads no clock: the caller measures
 //! wall-clock time around each call.
 
-#[doc(hidden)]
-pub use crate::compat::bench::*;
 use bytes::Bytes;
 
 use crate::checkers::{CheckResult, Checker};

@@ -1,8 +1,6 @@
 //! Checks a session's client operations for linearizability: whether a single order of all
 //! operations explains every response.
 
-#[doc(hidden)]
-pub use crate::compat::clients::*;
 use std::collections::BTreeMap;
 
 use crate::linearizability::{

@@ -10,7 +10,6 @@
 pub mod bench;
 pub mod checkers;
 pub mod clients;
-mod compat;
 #[cfg(test)]
 mod figures;
 pub mod harness;
@@ -18,12 +17,8 @@ pub mod linearizability;
 pub mod script;
 pub mod search;
 pub mod trial;
-#[doc(hidden)]
 pub mod validator;
 
-pub use compat::lessons;
-#[doc(hidden)]
-pub use compat::root::*;
 use units::Release;
 
 /// Returns the etcd release for a random simulation. Consecutive seeds alternate between the

@@ -1,7 +1,5 @@
 //! Converts between terminal syntax and the simulator's cluster settings and faults.
 
-#[doc(hidden)]
-pub use crate::compat::script::*;
 use session::commands::format_fault;
 use sim::{Config, Fault};
 

@@ -25,7 +25,6 @@
 mod analysis;
 mod build_view;
 pub mod commands;
-mod compat;
 mod digest;
 mod event_log;
 mod files;
@@ -33,9 +32,7 @@ pub mod homework;
 mod inputs;
 mod kubelet;
 pub mod link;
-#[doc(hidden)]
 pub mod model;
-#[doc(hidden)]
 pub mod play;
 pub mod provenance;
 mod requests;
@@ -48,10 +45,6 @@ mod terminal;
 mod time;
 pub mod view;
 
-pub use compat::actions::*;
-#[doc(hidden)]
-pub use compat::root::*;
-pub use compat::{errors, lesson};
 pub use digest::PaneData;
 pub use files::borrowed::{AnotherFile, Borrowed};
 pub use files::from_snapshot::MAX_SNAPSHOT_BYTES;
@@ -60,9 +53,7 @@ pub use inputs::input::{Command, Input};
 pub use inputs::journal::Stamp;
 pub use inputs::refusal::Refusal;
 pub use state::State;
-#[doc(hidden)]
 pub use terminal::all_members::ALL_MEMBERS;
-#[doc(hidden)]
 pub use terminal::command_runner::command_seed;
 pub use terminal::exec::{Report, Status, Ticket};
 pub use terminal::line_budget::{LineBudget, LineLimit};
@@ -71,7 +62,6 @@ pub use terminal::shell::{
 };
 pub use terminal::transcript::replace_control_chars;
 pub use time::{Navigation, Position, Seek};
-#[doc(hidden)]
 pub use time::{
     Pairing, Rebase, RebaseError, ReplayedStep, SkipReason, SkippedInput, find_generated_ids,
 };

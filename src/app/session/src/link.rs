@@ -5,8 +5,6 @@
 //! layers: it changes when the encoding or the script format does, and old versions stay readable.
 //! The caller does the compression; this crate only handles text and bytes.
 
-#[doc(hidden)]
-pub use crate::compat::link::*;
 use std::fmt;
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};

@@ -1,8 +1,6 @@
 //! The context of a running command: its printer, its endpoints, the IDs of its calls, streams and
 //! timers, and the effects it has requested. This module must not depend on any specific command.
 
-#[doc(hidden)]
-pub use crate::compat::context::*;
 use std::sync::Arc;
 
 use etcd::{api, tls};
@@ -286,12 +284,10 @@ impl JobContext {
     }
 
     /// Returns whether the command line has `--endpoints`. The environment variable does not count.
-    #[doc(hidden)]
     pub const fn has_endpoints_flag(&self) -> bool {
         self.has_endpoints_flag
     }
 
-    #[doc(hidden)]
     pub const fn has_printed_help(&self) -> bool {
         self.has_printed_help
     }

@@ -1,8 +1,6 @@
 //! A command-line flag parser that behaves like Go's pflag, including its error messages. This
 //! module must not depend on the meaning of any flag.
 
-#[doc(hidden)]
-pub use crate::compat::flags::*;
 use std::fmt;
 
 use units::golang::{Nanos, parse_bool, parse_int, parse_uint, quote, quote_byte};

@@ -1,8 +1,6 @@
 //! etcdctl's global flags, their `ETCDCTL_` environment variables, and the client configuration
 //! derived from both. This module must not depend on any specific command.
 
-#[doc(hidden)]
-pub use crate::compat::globals::*;
 use units::{InputFormat, Micros, Release};
 
 use super::balancer::Balancer;

@@ -6,8 +6,6 @@
 //! runner responds to each `Call` with one `Response`, to each `Open` with `Message`s and at most
 //! one `Closed`, and to each `Timer` with one `Timer`.
 
-#[doc(hidden)]
-pub use crate::compat::job::*;
 use std::sync::Arc;
 
 use super::note::Note;

@@ -13,7 +13,6 @@
 mod balancer;
 mod certificates;
 pub mod client;
-mod compat;
 pub mod concurrency;
 pub mod context;
 pub mod flags;
@@ -31,8 +30,6 @@ mod verbs;
 
 pub use balancer::shuffle_endpoints;
 pub use certificates::TLS_FILE_FLAGS;
-#[doc(hidden)]
-pub use compat::root::*;
 pub use context::TLS_SCHEME;
 pub use flags::CompletionKind;
 pub use note::Note;

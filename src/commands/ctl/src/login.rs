@@ -5,8 +5,6 @@
 //! This module must not depend on any specific command. Effects that a command requests during the
 //! initial login are deferred until it completes.
 
-#[doc(hidden)]
-pub use crate::compat::login::*;
 use etcd::api::{
     self, AuthRequest, AuthResponse, Error, Request, Response, StreamRequest, StreamResponse,
     WatchResponse,

@@ -1,8 +1,6 @@
 //! Behavior that differs between etcdctl releases, with one named flag per difference. Differences
 //! in the commands' flags and help text are marked in `table/*.txt` instead.
 
-#[doc(hidden)]
-pub use crate::compat::quirks::*;
 use units::Release;
 
 /// The version-specific behavior of one etcdctl release.

@@ -22,8 +22,6 @@
     reason = "the cached tables are immutable and identical for every session"
 )]
 
-#[doc(hidden)]
-pub use crate::compat::table::*;
 use std::sync::OnceLock;
 
 use super::flags::{CompletionKind, Flag, FlagKind, Flags};

@@ -11,7 +11,6 @@
 //! user.
 
 mod clientv3;
-mod compat;
 mod etcdctl;
 mod fields;
 mod go;
@@ -21,8 +20,6 @@ pub mod quoting;
 mod response;
 
 pub use clientv3::{describe_op_fields, go_help, method_declaration};
-#[doc(hidden)]
-pub use compat::root::*;
 pub use fields::{
     Segment, SegmentedForms, canonical_field_name, field_set_by_option,
     split_rendered_request_by_field,

@@ -1,8 +1,6 @@
 //! Quotes arguments for a shell or for `etcdctl txn`, and pretty-prints JSON. This module must not
 //! depend on what the text means.
 
-#[doc(hidden)]
-pub use crate::compat::quoting::*;
 use std::fmt::Write as _;
 
 use units::golang::quote;
@@ -26,7 +24,6 @@ pub fn shell_quote(arg: &[u8]) -> Result<String, Unrepresentable> {
 }
 
 /// Whether a character is a control character or invisible, such as a zero-width space.
-#[doc(hidden)]
 pub fn is_unprintable(ch: char) -> bool {
     ch.is_control()
         || matches!(ch, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}'

@@ -1,8 +1,6 @@
 //! Serves gRPC calls at a member: decodes protobuf requests and produces the response messages and
 //! the final status. This module must not depend on the transport or on the client.
 
-#[doc(hidden)]
-pub use crate::compat::grpc::*;
 use prost::Message as _;
 use serde::{Deserialize, Serialize};
 

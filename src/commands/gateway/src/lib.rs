@@ -9,7 +9,6 @@
 
 mod base64;
 mod chunks;
-mod compat;
 pub mod curl;
 mod date;
 mod exchange;
@@ -33,8 +32,6 @@ mod tests;
 pub mod wire;
 mod write;
 
-#[doc(hidden)]
-pub use compat::root::*;
 pub(crate) use date::format_http_date;
 pub(crate) use exchange::{Exchange, ExchangeOutput};
 pub use external_call::{Carried, HttpCall};

@@ -1,8 +1,6 @@
 //! Reads and writes the subset of the protobuf wire format that etcd's messages use. This module
 //! must not depend on JSON.
 
-#[doc(hidden)]
-pub use crate::compat::wire::*;
 use etcd::api::schema::{Field, FieldKind};
 use units::wire::{FieldValue, put_varint, take_varint};
 

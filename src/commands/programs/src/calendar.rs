@@ -1,8 +1,6 @@
 //! Calendar arithmetic, `strftime` and `strptime`, for `date`, awk and jq. The time zone is always
 //! UTC. This module must not read a clock.
 
-#[doc(hidden)]
-pub use crate::compat::calendar::*;
 pub const DAYS: [&str; 7] = [
     "Sunday",
     "Monday",

@@ -14,7 +14,6 @@ mod basic;
 pub mod calendar;
 mod checksums;
 mod compare;
-mod compat;
 mod condition;
 mod copy;
 pub mod date;
@@ -49,11 +48,8 @@ mod timestamps;
 mod version;
 
 use bytes::Bytes;
-#[doc(hidden)]
-pub use compat::root::*;
 pub use json_tool::JSON_TOOL;
 pub use limit::Limit;
-#[doc(hidden)]
 pub use real_options::explain_missing_option;
 pub use seq::HOST;
 use table::{PROGRAMS, Program, RunMode};

@@ -7,7 +7,6 @@ use units::sentences;
 
 sentences! {
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum Limit;
 
     EndlessInput

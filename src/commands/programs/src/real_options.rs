@@ -8,7 +8,6 @@ const REAL_OPTIONS: &str = include_str!("recorded/options.list");
 
 /// Rewrites an error message that rejects an option, if the real `program` has that option. Returns `None`
 /// for any other message.
-#[doc(hidden)]
 pub fn explain_missing_option(program: &str, message: &str, format: InputFormat) -> Option<String> {
     let forms = [
         ("invalid option -- '", "-"),

@@ -6,7 +6,6 @@
 //! must not depend on the server or the simulator.
 
 mod calls;
-mod compat;
 mod durations;
 mod error;
 pub mod schema;

@@ -7,13 +7,10 @@
 //! The input is untrusted. An element that extends beyond its page is reported as corrupt and never
 //! causes a panic.
 
-mod compat;
 mod meta;
 pub mod node;
 mod page;
 
-#[doc(hidden)]
-pub use compat::root::*;
 pub use meta::{ImageError, MAGIC, META_CHECKSUMMED_BYTES, Meta, NO_FREELIST, VERSION, fnv};
 pub use page::{
     BRANCH, ELEMENT_HEADER_BYTES, FREELIST, LEAF, Leaf, META_PAGE, PAGE_HEADER_BYTES, Page,

@@ -1,8 +1,6 @@
 //! The rules by which bbolt splits B+ tree nodes into pages when it writes them (`node.go`).
 
 use super::PAGE_HEADER_BYTES;
-#[doc(hidden)]
-pub use crate::compat::node::*;
 
 /// The minimum number of elements in each part of a split. A node with at most twice this many is
 /// never split.

@@ -18,7 +18,6 @@ const MIN_PERIOD: Micros = Micros::from_secs(1);
 
 /// The meaning of `--auto-compaction-mode` and `--auto-compaction-retention`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum AutoCompaction {
     #[default]
     Off,

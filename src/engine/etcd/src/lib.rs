@@ -54,7 +54,6 @@ mod auth_service;
 pub mod backend;
 mod check;
 mod compactor;
-mod compat;
 mod decision;
 mod downgrade;
 mod flags;
@@ -82,10 +81,6 @@ mod watch_service;
 
 pub use ::api;
 pub use compactor::AutoCompaction;
-/// The request and response types of etcd's client API. The `ctl` crate uses these and must not use
-/// the server.
-#[doc(hidden)]
-pub use compat::root::*;
 pub use decision::Decision;
 pub use flags::Flags;
 pub use ids::{RequestIds, added_member_id, cluster_id, member_id};

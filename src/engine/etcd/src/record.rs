@@ -1,8 +1,6 @@
 //! The payloads of Raft log entries: etcd's `InternalRaftRequest` and `ConfChange`, encoded as
 //! protobuf.
 
-#[doc(hidden)]
-pub use crate::compat::record::*;
 use bytes::{Buf, BufMut, Bytes};
 use prost::{
     DecodeError, Message,

@@ -316,7 +316,6 @@ impl Server {
     }
 
     /// Replaces the generator of election timeouts.
-    #[doc(hidden)]
     pub fn reseed(&mut self, seed: u64) {
         self.raft.reseed(seed);
     }

@@ -27,7 +27,6 @@ impl Raft {
 
     /// Replaces the random generator, and draws the running election timeout again, among the values that
     /// have not passed yet.
-    #[doc(hidden)]
     pub fn reseed(&mut self, seed: u64) {
         self.rng = Rng::new(seed);
         let end = 2 * self.config.election_ticks;

@@ -52,7 +52,6 @@
 mod candidate;
 mod change;
 mod changer;
-mod compat;
 mod config;
 mod configuration;
 mod decision;
@@ -74,8 +73,6 @@ mod step;
 
 pub use change::{Change, ChangeKind, ConfChange, Transition};
 pub use changer::{ChangeError, Changed};
-#[doc(hidden)]
-pub use compat::root::*;
 pub use config::Config;
 pub use configuration::{Configuration, Joint};
 pub use decision::{

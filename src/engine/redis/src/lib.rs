@@ -18,7 +18,6 @@
 
 pub mod cli;
 mod commands;
-mod compat;
 mod data;
 mod differences;
 mod disk;
@@ -30,8 +29,6 @@ mod server;
 mod settings;
 
 pub use commands::{CommandArgs, WrittenKeys, written_keys};
-#[doc(hidden)]
-pub use compat::root::*;
 pub use data::{Data, Entry, HashValue, ListValue, Score, UnixMs, Value};
 pub use differences::{DIFFERENCES, Difference};
 pub use disk::{AppendOnlyFile, Disk, Snapshot, Write};

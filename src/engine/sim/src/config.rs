@@ -85,7 +85,6 @@ pub struct Config {
 
 /// All cluster settings: a [`Config`], and those that were added after it was frozen.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Settings {
     pub config: Config,
     /// Applies to the members that are not started with flags of their own.

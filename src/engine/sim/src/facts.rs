@@ -12,7 +12,6 @@ use units::{Index, LeaseId};
 
 /// Something that happened. Members are identified by their indexes.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Fact {
     Sent(Box<Packet>),
     /// What happened next to the packet with this ID.
@@ -63,7 +62,6 @@ pub enum Fact {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum PacketFact {
     /// The receiver's process read the packet.
     Delivered,
@@ -74,7 +72,6 @@ pub enum PacketFact {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum ClientFact {
     Sent(Box<ClientMessage>),
     /// No endpoint accepted a connection.
@@ -92,14 +89,12 @@ pub enum ClientFact {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum ClientMessage {
     Call(Request),
     Stream(StreamRequest),
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Reply {
     Call(Response),
     Stream(StreamResponse),
@@ -115,13 +110,11 @@ impl Reply {
 
 impl World {
     /// Starts to record facts. Call [`Self::take_facts`] after each step.
-    #[doc(hidden)]
     pub fn record_facts(&mut self) {
         self.facts = Some(Vec::new());
     }
 
     /// Removes and returns the facts so far, in the order in which they happened.
-    #[doc(hidden)]
     pub fn take_facts(&mut self) -> Vec<Fact> {
         self.facts.as_mut().map(std::mem::take).unwrap_or_default()
     }

@@ -13,7 +13,6 @@ const REOPEN_DELAY: Micros = Micros::from_ms(500);
 
 /// A call or stream that timed out or was unavailable at a member. Another member might have served it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MemberFailure {
     pub owner: Owner,
     /// The job's ID for the call or stream.

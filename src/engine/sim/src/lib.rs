@@ -36,7 +36,6 @@ mod client_conn;
 mod client_messages;
 mod clock;
 mod compactor;
-mod compat;
 mod config;
 mod cut_off;
 mod disk;
@@ -46,7 +45,6 @@ mod endpoints;
 mod event_queue;
 mod exit;
 mod external_calls;
-#[doc(hidden)]
 pub mod facts;
 mod failover;
 mod fault;
@@ -84,8 +82,6 @@ pub use client_activity::{ClientActivity, ClientActivityKind};
 pub use client_conn::Caller;
 pub use client_messages::{ClientPacket, ClientPayload};
 pub use clock::{Clock, DRIFT_RANGE, SKEW_MAX};
-#[doc(hidden)]
-pub use compat::root::*;
 pub use config::{
     Config, Delay, Delays, MEMBERS_MAX, MemberConfig, Settings, normalized_host_port,
 };
@@ -100,7 +96,6 @@ pub use members::MACHINES_MAX;
 pub use message_fault::PacketAction;
 pub use network::{DirectedLink, Packet, Payload};
 pub use node::{Limits, MembershipState, Node, Power};
-#[doc(hidden)]
 pub use planned_crash::CrashStep;
 pub use protocol_event::{ProtocolEvent, ProtocolEventKind};
 pub use restore::BootRefusal;

@@ -2,8 +2,6 @@
 //! their logs are either empty or taken from one of the paper's figures.
 
 use super::{Config, MemberConfig};
-#[doc(hidden)]
-pub use crate::compat::paper::*;
 use etcd::{
     State, api,
     record::{Act, InternalRequest},

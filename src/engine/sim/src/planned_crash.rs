@@ -10,7 +10,6 @@ use units::{Index, StateHash, Term};
 
 /// A step of a write, just after which the leader crashes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum CrashStep {
     /// The client has sent the request.
     Sent,
@@ -90,7 +89,6 @@ impl PlannedCrash {
 
 impl World {
     /// Makes [`Self::take_due_crash`] report when a call reaches `step`. This replaces an earlier plan.
-    #[doc(hidden)]
     pub const fn plan_leader_crash(&mut self, (owner, call): (Owner, u32), step: CrashStep) {
         self.planned_crash = Some(PlannedCrash {
             owner,
@@ -102,14 +100,12 @@ impl World {
         });
     }
 
-    #[doc(hidden)]
     pub const fn has_planned_crash(&self) -> bool {
         self.planned_crash.is_some()
     }
 
     /// Returns the leader if it must be killed now. Call it after each event and input. The plan ends with
     /// its call.
-    #[doc(hidden)]
     pub fn take_due_crash(&mut self) -> Option<usize> {
         let mut plan = self.planned_crash.take()?;
         let call = self

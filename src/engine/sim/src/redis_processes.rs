@@ -495,10 +495,4 @@ impl World {
         redis.last_arrival.insert((from, to), at);
         self.schedule_redis_event(at, RedisEvent::Message { from, to, message });
     }
-
-    /// Returns the log lines of all Redis processes as (time, process address, text), oldest first.
-    #[deprecated(note = "unused in this workspace")]
-    pub fn redis_log(&self) -> impl Iterator<Item = &(Micros, Address, String)> {
-        self.redis.iter().flat_map(|redis| redis.log.iter())
-    }
 }

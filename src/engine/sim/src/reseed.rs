@@ -6,7 +6,6 @@ use units::{Micros, Rng};
 impl World {
     /// Reseeds the delays and each member's generator, and draws the running election timeouts and the
     /// phase of each ticker again. Messages in flight keep their arrival times.
-    #[doc(hidden)]
     pub fn reseed(&mut self, seed: u64) {
         self.rng = Rng::new(self.rng.next_u64() ^ Rng::new(seed).next_u64());
         for member in 0..self.nodes.len() {

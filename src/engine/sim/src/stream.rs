@@ -158,7 +158,6 @@ impl World {
     }
 
     /// Returns the endpoints that an open stream may connect to.
-    #[doc(hidden)]
     pub fn stream_endpoints(&self, key: StreamKey) -> &[String] {
         self.streams
             .get(&key)

@@ -1,8 +1,6 @@
 //! Go-compatible formatting and parsing of quoted strings, numbers, durations and byte sizes. This
 //! module must not depend on any specific command.
 
-#[doc(hidden)]
-pub use crate::compat::golang::*;
 use std::fmt::Write as _;
 use unicode_properties::{GeneralCategoryGroup, UnicodeGeneralCategory as _};
 

@@ -9,7 +9,6 @@
 //! This crate must not depend on any other crate in the workspace.
 
 mod collections;
-mod compat;
 mod crc;
 pub mod date;
 mod determinism;
@@ -24,8 +23,6 @@ pub mod wire;
 pub use collections::arrange::Arrange;
 pub use collections::list::List;
 pub use collections::map::{Map, Set};
-#[doc(hidden)]
-pub use compat::root::*;
 pub use crc::Crc32c;
 pub use determinism::hash::StateHash;
 pub use determinism::rng::Rng;

@@ -2,8 +2,6 @@
 //! length-delimited fields, which is enough for the messages of etcd and Kubernetes. It must not
 //! depend on any message schema.
 
-#[doc(hidden)]
-pub use crate::compat::wire::*;
 /// The value of a protobuf field: a varint or length-delimited bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FieldValue<'a> {

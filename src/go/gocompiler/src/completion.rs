@@ -66,7 +66,6 @@ fn repaired_copies(text: &str, offset: usize) -> Option<Vec<String>> {
 
 /// Returns the fields and methods, or a package's names, that can follow the dot which ends at the byte
 /// `offset`. Each has its type, as it follows the name in a declaration.
-#[doc(hidden)]
 pub fn complete_member(release: Release, text: &str, offset: usize) -> Vec<(String, String)> {
     let check = |copy: String| {
         let mut checker = Checker::new(package_loader(release));

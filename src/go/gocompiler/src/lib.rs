@@ -5,7 +5,6 @@
 //! such as syntax highlighting. It must not depend on the simulation or the UI.
 
 mod check;
-mod compat;
 mod completion;
 mod constant;
 mod editor;
@@ -23,8 +22,6 @@ mod token;
 mod type_names;
 mod types;
 
-#[doc(hidden)]
-pub use compat::root::*;
 pub use completion::{complete_member, completions};
 pub use editor::{Highlight, highlight, with_generated_main};
 pub use export::{import_paths, rewrite_for_real_etcd};
@@ -56,7 +53,6 @@ pub fn compile(
 }
 
 /// Like [`compile`], but with the library as it was in the script format `format`.
-#[doc(hidden)]
 pub fn compile_in_format(
     name: &str,
     text: &str,

@@ -32,7 +32,6 @@ pub fn infer_imports(text: &str, always: &[&str]) -> Vec<&'static str> {
 }
 
 /// Returns the names of the variables that statements declare outside any block, without duplicates.
-#[doc(hidden)]
 pub fn declared_variables(statements: &str) -> Vec<String> {
     let text = format!("package main\nfunc main() {{ {statements}\n}}");
     let file = parse_file(&text, 0, &mut 0).0.unwrap_or_default();

@@ -2,8 +2,6 @@
 //! each other by index, so a program is plain data that can be sent anywhere.
 
 use super::value::Value;
-#[doc(hidden)]
-pub use crate::compat::code::*;
 
 /// Defines an enum with an `ALL` table, which converts an instruction operand back to a variant.
 macro_rules! indexed_enum {

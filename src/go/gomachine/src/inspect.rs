@@ -111,7 +111,6 @@ impl Machine {
     }
 
     /// Restricts the next [`Self::inspect_at`] to these source lines.
-    #[doc(hidden)]
     pub fn pause_only_at(&mut self, source_lines: &[u32]) {
         self.breakpoint_lines = source_lines.to_vec();
     }

@@ -9,7 +9,6 @@
 
 mod channel;
 pub mod code;
-mod compat;
 mod composite;
 mod goroutine;
 mod inspect;
@@ -23,8 +22,6 @@ mod run;
 mod strings;
 pub mod value;
 
-#[doc(hidden)]
-pub use compat::root::*;
 use std::{collections::VecDeque, sync::Arc};
 
 use code::Code;

@@ -4,7 +4,6 @@
 //! calls, timers and output that every job has, and feeds the results back. The program's state is
 //! behind the `Program` trait, so the web app can load the compiler and virtual machine on demand.
 
-mod compat;
 mod files;
 mod home;
 mod local;
@@ -15,8 +14,6 @@ mod shell_variables;
 mod state;
 mod unsupported;
 
-#[doc(hidden)]
-pub use compat::root::*;
 use std::{
     collections::{BTreeMap, VecDeque},
     sync::Arc,
@@ -43,7 +40,6 @@ pub use home::{export_files, export_zip};
 pub use local::{compile_errors, create_machine, start_in_process};
 pub use samples::{LESSON_PROGRAMS, SAMPLES, built_in_programs, translate_sample_to_chinese};
 pub use shell_line::complete_program;
-#[doc(hidden)]
 pub use shell_variables::GO_VARIABLES_FILE;
 pub use state::{
     Program, ProgramInput, ProgramOutput, ProgramSpec, ProgramStarter, set_program_starter,
@@ -129,7 +125,6 @@ pub fn usage_error() -> Failure {
 ///
 /// # Errors
 /// Names the encoding that `bytes` seem to have instead of UTF-8.
-#[doc(hidden)]
 pub fn require_utf8(bytes: &[u8]) -> Result<&str, String> {
     str::from_utf8(bytes).map_err(|_| {
         let has_utf16_bom = matches!(bytes, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
@@ -344,7 +339,6 @@ impl GoProgram {
 
     /// Returns the first Unix time from `from` on at which the lines that the VM has already executed start
     /// one of `source_lines`.
-    #[doc(hidden)]
     pub fn next_breakpoint_time(&self, from: Micros, source_lines: &[u32]) -> Option<Micros> {
         let (batch, skipped) = (
             &*self.batch,

@@ -37,7 +37,6 @@ fn strip_tutorial_prefixes(line: &str) -> &str {
 }
 
 /// Like [`gocompiler::with_generated_main`]. Lines that call the tutorial's functions also get those.
-#[doc(hidden)]
 pub fn complete_program(text: &str, comment: &str) -> Option<String> {
     let is_call = |line: &str| {
         TUTORIAL_FUNCTIONS

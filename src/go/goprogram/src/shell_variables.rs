@@ -6,7 +6,6 @@
 use gocompiler::{declared_variables, is_valid_statement};
 
 /// The environment variable in which the session names a Go shell's file of variables.
-#[doc(hidden)]
 pub const GO_VARIABLES_FILE: &str = "GO_VARIABLES_FILE";
 
 pub(super) const KEEP_VARIABLES_SOURCE: &str = include_str!("keep_variables.go");

@@ -110,7 +110,6 @@ pub trait Program: Debug + Send + Sync {
 
     /// Resumes a copy as [`Self::look`] does. Returns the number of lines that it executes before it starts one
     /// of `source_lines`, if it does so after at least `skipped` lines.
-    #[doc(hidden)]
     fn lines_until(
         &self,
         _clock: i64,

@@ -1,7 +1,5 @@
 //! Formats sizes, counts, percentages and dates for display.
 
-#[doc(hidden)]
-pub use crate::compat::figures::*;
 pub use units::golang::format_size;
 
 /// Formats a number with thousands separators, such as `1,878`.

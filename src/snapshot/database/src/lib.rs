@@ -12,7 +12,6 @@
 
 pub mod advice;
 mod compare;
-mod compat;
 pub mod figures;
 mod file;
 mod key;
@@ -26,8 +25,6 @@ mod snapshot_commands;
 pub mod text;
 
 pub use compare::{Comparison, GroupChange, GroupUsage, KeyChange, KeyChangeKind, compare};
-#[doc(hidden)]
-pub use compat::root::*;
 pub use etcd::backend::Tail;
 pub use file::{ByteRange, MissingBytes, PartialFile};
 pub use key::{escape_key, unescape_key};

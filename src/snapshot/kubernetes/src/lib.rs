@@ -6,7 +6,6 @@
 
 mod apply;
 mod columns;
-mod compat;
 mod crd;
 mod created;
 mod decode;
@@ -24,8 +23,6 @@ mod yaml;
 
 pub use apply::{last_writer, strip_server_fields};
 pub use columns::{column_headings, format_age, row_cells};
-#[doc(hidden)]
-pub use compat::root::*;
 pub use created::created_at;
 pub use diff::{Change, Hunk, Line, diff};
 pub use filter::{Filter, resolve_resource};

@@ -13,7 +13,6 @@ const FLAG: &str = "--endpoints";
 
 /// Returns the one of `members` that stands for the `index`th of an author's addresses. That is the member
 /// with the same port, unless the port is etcd's default.
-#[doc(hidden)]
 pub fn member_for_address<'a>(
     members: &'a [String],
     port: &str,

@@ -201,7 +201,6 @@ impl Invocation<'_> {
 
 /// Returns the first subcommand that etcdctl 3.7 lacks in a group that it has, such as `lease show`. etcdctl
 /// only prints the group's help for it, and exits with 0.
-#[doc(hidden)]
 pub fn find_unknown_subcommand(text: &str) -> Option<String> {
     parse_invocations(text).iter().find_map(|call| {
         let (group, _) = call
@@ -215,9 +214,7 @@ pub fn find_unknown_subcommand(text: &str) -> Option<String> {
 }
 
 /// An etcdctl command in a script, as it is written.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct EtcdctlCall {
     /// The subcommand, such as `lease grant`.
     pub path: &'static str,
@@ -227,7 +224,6 @@ pub struct EtcdctlCall {
 }
 
 /// Returns the etcdctl commands in a script whose subcommands exist.
-#[doc(hidden)]
 pub fn find_etcdctl_calls(text: &str) -> Vec<EtcdctlCall> {
     let describe = |call: &Invocation<'_>| {
         let (mut operands, mut flags) = (Vec::new(), Vec::new());

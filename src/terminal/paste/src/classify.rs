@@ -292,7 +292,6 @@ pub(super) fn may_be_member_url(word: &str) -> bool {
 }
 
 /// Whether a line that stands below a command could be another command instead of its output.
-#[doc(hidden)]
 pub fn may_be_command(line: &str) -> bool {
     let line = line.trim();
     // `lease 12ab granted` starts like an etcdctl command.

@@ -33,7 +33,6 @@ const FLAGS_WITH_VALUES: [&str; 7] = [
 ];
 
 /// Returns the number, from 1, of the member in a container such as `etcd2` or `demo-etcd-node2-1`.
-#[doc(hidden)]
 pub fn member_number(container: &str) -> Option<usize> {
     let (_, rest) = ["etcd", "node", "infra"]
         .iter()
@@ -52,7 +51,6 @@ pub fn member_number(container: &str) -> Option<usize> {
 
 /// Returns the simulator's equivalent of a command that acts on members' containers. A member that is not in
 /// `names` is identified by its number.
-#[doc(hidden)]
 pub fn sim_command_for_containers(command: &str, names: &[String]) -> Option<String> {
     let mut words = strip_comment(command)
         .split_whitespace()

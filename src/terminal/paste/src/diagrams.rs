@@ -57,7 +57,6 @@ pub(super) fn starts_with_diagram_line(lines: &[Line<'_>], class: LineClass) -> 
 }
 
 /// Whether a code block is a diagram or pseudocode, although some of its lines start like commands.
-#[doc(hidden)]
 pub fn is_diagram(text: &str) -> bool {
     let (lines, classifier) = split_lines(text);
     let (mut has_diagram_line, mut has_lookalike) = (false, false);

@@ -11,7 +11,6 @@ mod change;
 mod classify;
 mod cluster_values;
 mod comparisons;
-mod compat;
 mod containers;
 mod diagrams;
 mod interactive_input;
@@ -39,8 +38,6 @@ pub use calls::{EtcdctlCall, find_etcdctl_calls, find_unknown_subcommand, runs_u
 pub use change::Change;
 pub use classify::{may_be_command, referenced_variables};
 pub use cluster_values::{ClusterValue, ClusterValueKind, find_cluster_values, replace_ranges};
-#[doc(hidden)]
-pub use compat::root::*;
 pub use containers::{member_number, sim_command_for_containers};
 pub use diagrams::is_diagram;
 pub use interactive_input::clean_program_input;
@@ -99,7 +96,6 @@ pub struct Parser {
 
 /// The result of splitting a text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ParsedText {
     /// The pieces, in order. Every line belongs to exactly one.
     pub pieces: Vec<Piece>,

@@ -5,7 +5,6 @@ const LEVELS: [&str; 8] = [
 ];
 
 /// Whether a line is part of a program's log or of its ASCII-art banner.
-#[doc(hidden)]
 pub fn is_log_line(line: &str) -> bool {
     let line = line.trim();
     let start = line.trim_start_matches(['[', ' ']);

@@ -14,7 +14,6 @@ use crate::{
 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RepairKind {
     /// Full-width or typographic characters stand where ASCII syntax belongs.
     Punctuation,
@@ -26,7 +25,6 @@ pub enum RepairKind {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Repair {
     /// The first mistake.
     pub kind: RepairKind,

@@ -7,7 +7,6 @@
 //!
 //! This crate must not depend on a cluster, a clock or the UI.
 
-mod compat;
 mod complete;
 mod fill;
 pub mod grammar;
@@ -21,8 +20,6 @@ mod tests;
 mod variables;
 pub mod wrapper;
 
-#[doc(hidden)]
-pub use compat::root::*;
 pub use complete::{CompletionItem, CompletionSource, Completions, complete, complete_path};
 pub use interpreter::{
     Interpreter, InterpreterState, Memory, PipeWrite, ShellNotice, SimCommandResult, StartOptions,
@@ -58,9 +55,7 @@ pub struct Job {
 }
 
 /// What the session needs to know about the job that sent a request.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Sender {
     /// Whether the user wrote the request, as with `etcdctl txn` or curl. A lock makes its own.
     pub sends_typed_request: bool,

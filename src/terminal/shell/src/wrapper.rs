@@ -1,8 +1,6 @@
 //! Handles the parts of a pasted command that only serve to reach a real etcd: wrappers such as
 //! `sudo`, `docker exec` and `kubectl exec … --`, and TLS certificate options.
 
-#[doc(hidden)]
-pub use crate::compat::wrapper::*;
 use etcd::tls;
 use units::Files;
 

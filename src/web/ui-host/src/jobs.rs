@@ -23,7 +23,6 @@ pub fn describe(kind: &JobKind, words: &Strings) -> String {
             (words.labels.election_job)(letter, *is_waiting)
         }
         JobKind::Program(title) | JobKind::Command(title) => title.clone(),
-        _ => String::new(),
     }
 }
 

@@ -1,6 +1,6 @@
 //! The order of entries, their revisions, the events and the reasons.
 
-use etcdscope::session::{Seek, play};
+use session::{Seek, play};
 
 use super::*;
 

@@ -1,6 +1,6 @@
 //! Commands that keep running, and the user's shell beside them.
 
-use etcdscope::session::model::{Job, JobKind};
+use session::model::{Job, JobKind};
 
 use super::*;
 

@@ -7,13 +7,11 @@ mod members;
 mod origins;
 mod replay;
 
-use etcdscope::{
-    session::{
-        model::{CommandOutput, ConsoleEntry, ConsoleQuery, EntryContent, OutputRow},
-        view::Line,
-    },
-    units::{Say as _, Speech},
+use session::{
+    model::{CommandOutput, ConsoleEntry, ConsoleQuery, EntryContent, OutputRow},
+    view::Line,
 };
+use units::{Say as _, Speech};
 
 use super::*;
 
@@ -31,7 +29,7 @@ fn enter(session: &mut Session, line: &str) {
 
 fn session_after(lines: &[&str]) -> Session {
     let mut session = ready_session();
-    let (shell, endpoint) = (SHELL.to_owned(), etcdscope::session::ALL_MEMBERS.to_owned());
+    let (shell, endpoint) = (SHELL.to_owned(), session::ALL_MEMBERS.to_owned());
     session
         .apply_input(Input::Endpoint { shell, endpoint })
         .expect("the shell exists");
@@ -55,7 +53,6 @@ fn row_texts(rows: &[OutputRow]) -> Vec<String> {
         OutputRow::Line(line) => Line::clone(line).text,
         OutputRow::Repeat { times, .. } => format!("×{times}"),
         OutputRow::Gap(lines) => format!("({lines} more)"),
-        other => format!("{other:?}"),
     };
     rows.iter().map(text).collect()
 }

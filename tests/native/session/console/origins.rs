@@ -1,7 +1,7 @@
 //! Tests that each entry records its input and its requests, and that nothing is guessed from a
 //! command's text.
 
-use etcdscope::session::{
+use session::{
     Seek,
     play::{position_before_entry, undo_position},
     view::{RequestKey, TraceTarget},

@@ -2,13 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use etcdscope::{
-    proof::harness::visits::Inputs,
-    session::{
-        Position, Seek, link, play,
-        play::narration::Event,
-        script::{InputKeyword, Style},
-    },
+use proof::harness::visits::Inputs;
+use session::{
+    Position, Seek, link, play,
+    play::narration::Event,
+    script::{InputKeyword, Style},
 };
 
 use super::*;

@@ -11,10 +11,10 @@ fn commands_when_typed(text: &str) -> Vec<String> {
 }
 
 fn commands_when_pasted(text: &str) -> Vec<String> {
-    let pieces = etcdscope::paste::parse_paste_for_node(text, true).into_iter();
+    let pieces = paste::parse_paste_for_node(text, true).into_iter();
     let commands = pieces.filter_map(|piece| match piece.part {
-        etcdscope::paste::PieceKind::Command(command) => Some(command.line),
-        etcdscope::paste::PieceKind::Output | etcdscope::paste::PieceKind::Aside => None,
+        paste::PieceKind::Command(command) => Some(command.line),
+        paste::PieceKind::Output | paste::PieceKind::Aside => None,
     });
     commands.collect()
 }

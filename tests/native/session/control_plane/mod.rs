@@ -5,7 +5,7 @@ mod exam_procedures;
 mod manifests;
 
 use super::*;
-use etcdscope::units::Release;
+use units::Release;
 
 /// The endpoint and certificate flags that etcdctl needs on a kubeadm node, as used in
 /// certification exams.
@@ -378,7 +378,7 @@ fn hint_adds_missing_certificate_flags() {
 
 #[test]
 fn each_tls_mistake_gets_its_own_diagnosis() {
-    use etcdscope::session::view::TlsHint;
+    use session::view::TlsHint;
     let (https, pki) = ("--endpoints=https://127.0.0.1:2379", "/etc/kubernetes/pki");
     let ca = format!("--cacert={pki}/etcd/ca.crt");
     let pair = |name: &str| format!("--cert={pki}/{name}.crt --key={pki}/{name}.key");
@@ -424,7 +424,7 @@ fn each_tls_mistake_gets_its_own_diagnosis() {
     let session = control_plane_session(Release::V3_7);
     assert_eq!(
         session.world().tls_handshake(0, None, "https://other:2379"),
-        Some(Err(etcdscope::etcd::tls::HandshakeError::Host))
+        Some(Err(etcd::tls::HandshakeError::Host))
     );
 }
 

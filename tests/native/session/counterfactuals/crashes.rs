@@ -1,7 +1,8 @@
 //! The crash column of a write.
 
-use etcdscope::{session::Rebase, sim::CrashStep};
 use explanation::{Answer, Step, explain};
+use session::Rebase;
+use sim::CrashStep;
 use what_if::{Crashes, Heard, Survival};
 
 use super::*;

@@ -1,6 +1,6 @@
 //! What an edit does to the later inputs, and how the result is compared.
 
-use etcdscope::session::{ExternalAction, Rebase, RebaseError};
+use session::{ExternalAction, Rebase, RebaseError};
 use what_if::suggestions;
 
 use super::*;

@@ -44,9 +44,7 @@ fn describe(item: Option<&Item>) -> String {
     };
     let title = match &item.title {
         Title::Command(text) => text.clone(),
-        Title::Sentence(etcdscope::session::model::EntryContent::Event(event, _)) => {
-            event.to_string()
-        }
+        Title::Sentence(session::model::EntryContent::Event(event, _)) => event.to_string(),
         Title::Sentence(_) => "fault".to_owned(),
     };
     item.lines

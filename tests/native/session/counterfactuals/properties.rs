@@ -1,6 +1,6 @@
 //! Properties of edits, over random sessions.
 
-use etcdscope::session::{Rebase, model::EntryContent, script::Playback};
+use session::{Rebase, model::EntryContent, script::Playback};
 
 use super::*;
 use crate::tier::by_tier;

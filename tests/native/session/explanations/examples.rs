@@ -373,7 +373,7 @@ fn explanation_in_the_past_knows_nothing_of_the_future() {
         ],
     );
     assert_eq!(
-        session.seek(etcdscope::session::Seek::To(Micros::from_ms(1_500))),
+        session.seek(session::Seek::To(Micros::from_ms(1_500))),
         Ok(())
     );
     assert_eq!(

@@ -4,8 +4,8 @@ mod examples;
 mod network;
 mod random;
 
-use etcdscope::units::Say as _;
 use explanation::{Answer, Explanation, Fate, Lane, Step, explain, subjects};
+use units::Say as _;
 
 use super::{typing::*, *};
 

@@ -3,13 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use etcdscope::{
-    etcd::record::request_id_of,
-    raft::{Body, Role},
-    session::Session,
-    sim::{Packet, Payload, Power, World},
-    units::{Micros, Term},
-};
+use etcd::record::request_id_of;
+use raft::{Body, Role};
+use session::Session;
+use sim::{Packet, Payload, Power, World};
+use units::{Micros, Term};
 
 #[derive(Debug)]
 pub(super) struct SeenPacket {
@@ -104,7 +102,7 @@ impl Network {
             seen.last_seen = (world.now(), is_stalled);
         }
         for packet in world.client_packets() {
-            use etcdscope::sim::ClientPayload::{Request, StreamRequest};
+            use sim::ClientPayload::{Request, StreamRequest};
             let is_request = matches!(packet.payload, Request(_) | StreamRequest(_));
             if self
                 .arrivals
@@ -126,7 +124,7 @@ impl Network {
         self.client_messages
             .extend(closed.map(|stream| (stream.0, world.now(), false)));
         self.streams = streams;
-        let state = |node: &etcdscope::sim::Node| {
+        let state = |node: &sim::Node| {
             (
                 node.power(),
                 node.server()

@@ -1,11 +1,9 @@
 //! Explains every entry of random sessions, and checks each row against a separate record.
 
-use etcdscope::{
-    raft::{Body, Role},
-    session::view::RequestKey,
-    sim::{Owner, Power},
-};
 use explanation::{Arrow, Row, Subject};
+use raft::{Body, Role};
+use session::view::RequestKey;
+use sim::{Owner, Power};
 
 use super::{network::Network, *};
 use crate::tier::by_tier;

@@ -1,6 +1,7 @@
 //! Tests for hints about leases, transactions, authentication, membership and maintenance.
 
-use etcdscope::{session::view::HintKind, units::Release};
+use session::view::HintKind;
+use units::Release;
 
 use super::*;
 

@@ -4,7 +4,7 @@
 mod cluster;
 mod sweep;
 
-use etcdscope::session::view::Hint;
+use session::view::Hint;
 
 use super::*;
 
@@ -27,7 +27,7 @@ fn run_and_get_hint(session: &mut Session, text: &str) -> (String, Option<Hint>)
         .rposition(|line| line.kind == LineKind::Command);
     let command_lines = &lines[command_index.expect("the command is in the terminal")..];
     let is_output =
-        |line: &&etcdscope::session::view::Line| matches!(line.kind, LineKind::Out | LineKind::Err);
+        |line: &&session::view::Line| matches!(line.kind, LineKind::Out | LineKind::Err);
     let text: Vec<&str> = command_lines
         .iter()
         .filter(is_output)

@@ -2,12 +2,10 @@
 
 use std::{fmt::Write as _, fs, path::PathBuf};
 
-use etcdscope::{
-    proof::harness::recorded::{
-        Case, CaseRun, CaseSetup, Line, NodeAction, Outcome, Output, Player, play,
-    },
-    units::Release,
+use proof::harness::recorded::{
+    Case, CaseRun, CaseSetup, Line, NodeAction, Outcome, Output, Player, play,
 };
+use units::Release;
 
 use super::*;
 

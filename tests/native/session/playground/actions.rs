@@ -1,11 +1,9 @@
 //! Tests that each action's command has exactly the effect that it names, for any key and value.
 
 use super::*;
-use etcdscope::{
-    session::view::Power,
-    units::{Release, golang::quote},
-};
 use playground_logic::Unavailable;
+use session::view::Power;
+use units::{Release, golang::quote};
 
 const AWKWARD: [&[u8]; 14] = [
     b"plain",

@@ -90,8 +90,7 @@ fn the_future_equals_what_skipping_ahead_does() {
 
 #[test]
 fn the_future_ends_after_an_hour() {
-    let config =
-        etcdscope::session::script::parse_config("members=1").expect("the settings are valid");
+    let config = session::script::parse_config("members=1").expect("the settings are valid");
     let mut forecast = Forecast::new(&Session::with_ready_cluster(config));
     while forecast.advance() {}
     assert!(

@@ -1,7 +1,7 @@
 //! Tests that jobs are recognized, and drawn with their real connections.
 
 use super::*;
-use etcdscope::session::model::{JobKind, Renewal};
+use session::model::{JobKind, Renewal};
 
 #[test]
 fn jobs_are_named_after_what_they_do() {

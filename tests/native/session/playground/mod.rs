@@ -15,12 +15,10 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 
 use super::*;
-use etcdscope::{
-    etcd::api::KeyValue,
-    session::model::{ModelQuery, StoreModel},
-    units::LeaseId,
-};
+use etcd::api::KeyValue;
 use playground_logic::{ActionKind, Step, Subject};
+use session::model::{ModelQuery, StoreModel};
+use units::LeaseId;
 
 const PREFIXES: [&str; 7] = [
     "/shop/orders/",

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::ui_panels::{english_strings, store::render_store_diagram};
-use etcdscope::session::model::Row;
+use session::model::Row;
 use ui_store::store::state::DiagramState;
 
 fn assert_row_matches(

@@ -1,7 +1,7 @@
 //! A repaired command stores what the user typed.
 
 use super::*;
-use etcdscope::paste::{repair_command, repair_go, repair_transaction_line};
+use paste::{repair_command, repair_go, repair_transaction_line};
 
 const PIECES: [&str; 16] = [
     "你好",

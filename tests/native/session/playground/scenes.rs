@@ -1,8 +1,8 @@
 //! Tests that each scene opens without errors, and that its thing to try works as its text says.
 
 use super::*;
-use etcdscope::session::{model::JobKind, script::parse_config};
 use playground_logic::scene::PlaygroundScene;
+use session::{model::JobKind, script::parse_config};
 
 fn open(scene: PlaygroundScene) -> Session {
     scene

@@ -3,7 +3,7 @@
 use super::*;
 use crate::ui_panels::english_strings;
 use crate::ui_panels::store::{playground_layout, render_playground_store, render_store_diagram};
-use etcdscope::session::{model::Renewal, view::EventDelivery};
+use session::{model::Renewal, view::EventDelivery};
 use ui_store::store::{heap::Pile, layout::needed_rows_height, state::DiagramState};
 
 /// Returns a session with seven keys under three prefixes, three leases and a watch.

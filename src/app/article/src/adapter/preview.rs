@@ -9,7 +9,6 @@ use session::Session;
 
 /// The adapter's replacement for a value from the author's cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Proposal {
     Value(String),
     /// The value will come from the result of an earlier command in the same text.
@@ -22,7 +21,6 @@ pub enum Proposal {
 
 /// The changes that are known before a text runs.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Preview {
     /// The assignments that supply address variables.
     pub setup: Vec<String>,

@@ -9,7 +9,6 @@ use crate::{
 
 /// The parts of an article that belong to one block.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct BlockOutline {
     /// The indexes of the block's commands in [`Article::steps`].
     pub steps: Range<usize>,

@@ -18,8 +18,6 @@ mod reads;
 mod violation_detail;
 mod watch;
 
-#[doc(hidden)]
-pub use crate::compat::checkers::*;
 pub(super) use invariant::ensure;
 pub use invariant::{CheckResult, Invariant, Violation};
 pub use violation_detail::{

@@ -5,8 +5,6 @@
 //! with `#` are comments. Running the same script line by line in the web app must produce the same
 //! state hash.
 
-#[doc(hidden)]
-pub use crate::compat::harness_timed::*;
 use session::Session;
 use sim::Config;
 use units::{Micros, strip_ansi_escapes};

@@ -16,8 +16,6 @@ mod random;
 mod replay;
 mod search;
 
-#[doc(hidden)]
-pub use crate::compat::linearizability::*;
 pub use brute_force::is_linearizable;
 pub use history::{Explanation, History, Inconsistency, LinearizabilityResult, OpId, Record};
 pub use op::{Compare, CompareTarget, Op, OpResponse, Outcome, Pair, Txn};

@@ -28,8 +28,6 @@ pub mod script;
 mod shrink;
 mod simplify;
 
-#[doc(hidden)]
-pub use crate::compat::search::*;
 pub use action::{ClientRequest, FuzzAction, PerformedAction, TxnCondition};
 pub use kind::{ActKind, Faults, Favour};
 pub use mutants::Mutant;

@@ -5,7 +5,6 @@ use super::{
     action::{FuzzAction, PerformedAction},
     plan::Plan,
 };
-pub use crate::compat::search_script::*;
 use session::{
     Input,
     script::{InputKeyword, Script, ScriptTime, Style},

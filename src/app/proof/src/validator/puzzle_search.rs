@@ -21,7 +21,6 @@ const MAX_RESCHEDULED_MOVES: u64 = 5_000;
 
 /// The lengths up to which all move sequences were tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SearchDepths {
     pub par: usize,
     pub original: usize,

@@ -11,7 +11,6 @@ use units::sentences;
 
 sentences! {
     #[derive(Clone, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum WeakCheck;
 
     Idle(line: usize)

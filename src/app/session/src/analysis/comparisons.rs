@@ -22,7 +22,6 @@ pub(crate) fn comparisons_of(
 
 impl Session {
     /// Returns the comparisons of the last transaction, with what the store held when it ran.
-    #[doc(hidden)]
     pub fn last_comparisons(&self) -> Option<Vec<Comparison>> {
         let (request, response) = self.last_transaction()?;
         comparisons_of(&self.scene, request, response)

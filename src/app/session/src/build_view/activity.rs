@@ -23,7 +23,6 @@ const AWAITED_CHANGES_MAX: usize = 10_000;
 
 impl WatchLane {
     /// Whether a job is the client of this watch. A shell can have several jobs.
-    #[doc(hidden)]
     pub fn is_of(&self, job: &Job) -> bool {
         job.shell == self.shell
             && match &job.kind {
@@ -43,7 +42,6 @@ impl Session {
     }
 
     /// Returns the latest read if it returned a stale value, until the next request, change or fault.
-    #[doc(hidden)]
     pub fn stale_read(&self) -> Option<StaleRead> {
         let (index, _) = self.scene.outcomes.read.as_ref()?;
         self.scene
@@ -55,7 +53,6 @@ impl Session {
 
     /// Returns the client activity for a diagram of the store of `member` with these revisions. A
     /// watch event belongs to the first column that is not before it.
-    #[doc(hidden)]
     pub fn activity_at_columns(&self, member: usize, columns: &[u64]) -> StoreActivity {
         let Some(node) = self.scene.world().node(member) else {
             return StoreActivity::default();

@@ -48,7 +48,6 @@ fn is_help(output: &Output) -> bool {
 
 impl Session {
     /// Returns a number that changes whenever an entry is added or grows.
-    #[doc(hidden)]
     pub fn console_version(&self) -> u64 {
         self.event_log().version()
     }
@@ -59,7 +58,6 @@ impl Session {
 
     /// Returns the entries around the playhead. Unless the query selects one command or shell, the cost depends
     /// on the size of the result, and not on the length of the session.
-    #[doc(hidden)]
     pub fn console(&self, query: &ConsoleQuery) -> Console {
         let (log, here) = (self.event_log(), self.position());
         let present = log.count_up_to(here);
@@ -98,7 +96,6 @@ impl Session {
         }
     }
 
-    #[doc(hidden)]
     pub fn console_entry_with_id(&self, id: u64) -> Option<ConsoleEntry> {
         let mut query = ConsoleQuery::latest(1);
         (query.first_id, query.end_id) = (id, id.saturating_add(1));
@@ -109,7 +106,6 @@ impl Session {
     }
 
     /// Returns the ID of the first console entry after the playhead.
-    #[doc(hidden)]
     pub fn next_entry_id(&self) -> u64 {
         let log = self.event_log();
         log.dropped + log.count_up_to(self.position()) as u64
@@ -117,7 +113,6 @@ impl Session {
 
     /// Returns the requests that a console entry has sent, or whose responses it shows, up to the playhead.
     /// For an event, it is the request that the event happened to.
-    #[doc(hidden)]
     pub fn requests_of_entry(&self, id: u64) -> Vec<EntryRequest> {
         let entry = self.event_log().entry_with_id(id);
         entry.map_or_else(Vec::new, |entry| {
@@ -127,7 +122,6 @@ impl Session {
 
     /// Returns the ID of the latest console entry with a command's call or stream, and its index among that
     /// entry's requests.
-    #[doc(hidden)]
     pub fn entry_of_call(&self, (run, call): (u64, u32)) -> Option<(u64, usize)> {
         let (log, here) = (self.event_log(), self.position());
         (0..log.count_up_to(here)).rev().find_map(|index| {
@@ -138,7 +132,6 @@ impl Session {
     }
 
     /// Returns the commands, input and output of the whole console, exactly as they were printed.
-    #[doc(hidden)]
     pub fn console_text(&self) -> String {
         let mut text = String::new();
         let query = ConsoleQuery {

@@ -217,7 +217,6 @@ fn serving_member_name(
 impl Session {
     /// Predicts the first time from `from` on at which a running program reaches a breakpoint, as far as its
     /// next response allows. `lines_of` gets a program's file name and source.
-    #[doc(hidden)]
     pub fn predict_breakpoint(
         &self,
         from: Micros,

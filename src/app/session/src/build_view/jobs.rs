@@ -90,7 +90,6 @@ const RECENT_LINES: u64 = 100;
 
 impl Session {
     /// Returns the jobs, oldest first.
-    #[doc(hidden)]
     pub fn jobs(&self) -> Vec<Job> {
         let mut jobs: Vec<Job> = Vec::new();
         for shell in self.scene.shells() {

@@ -27,7 +27,6 @@ fn last_between<T: Clone>(
 impl Session {
     /// Returns the latest `count` marks of the whole branch, oldest first. If `groups_writes`, the
     /// writes between two inputs share a mark, so that a loop does not push earlier work out.
-    #[doc(hidden)]
     pub fn marks(&self, count: usize, groups_writes: bool) -> Vec<Mark> {
         let chronicle = &self.branches[self.current_branch].chronicle;
         let (writes, mut marks) = (&chronicle.writes, Vec::new());
@@ -73,7 +72,6 @@ impl Session {
     }
 
     /// Returns what has happened to the cluster after `since`, up to the playhead.
-    #[doc(hidden)]
     pub fn cluster_news_since(&self, since: Position) -> ClusterNews {
         let (chronicle, here) = (
             &self.branches[self.current_branch].chronicle,

@@ -56,7 +56,6 @@ impl Session {
     }
 
     /// Returns the start of the command line that runs in the foreground of `shell`, if any.
-    #[doc(hidden)]
     pub fn running_title(&self, shell: &str) -> Option<String> {
         Some(self.scene.shell(shell)?.running.as_ref()?.title.clone())
     }
@@ -71,7 +70,6 @@ impl Session {
     ///
     /// etcdctl rejects `--endpoints` while `ETCDCTL_ENDPOINTS` is exported, so the command then
     /// overrides the variable.
-    #[doc(hidden)]
     pub fn command_with_endpoints(&self, shell: &str, command: &str, endpoints: &str) -> String {
         let environment = self.environment(shell);
         let with_flag = format!("{command} --endpoints={endpoints}");

@@ -37,7 +37,6 @@ pub(super) enum Columns {
 
 impl Session {
     /// Returns the store diagram's view model. Takes time linear in the number of keys.
-    #[doc(hidden)]
     pub fn store_model(&self, query: &ModelQuery) -> StoreModel {
         let Some(node) = self.scene.world().node(query.member) else {
             return StoreModel {
@@ -66,7 +65,6 @@ impl Session {
 
     /// Brings a model up to date, provided that [`Self::store_rows_fingerprint`] has not changed
     /// since it was built. The time that this takes does not depend on the number of keys.
-    #[doc(hidden)]
     pub fn update_store_model(&self, member: usize, model: &mut StoreModel) {
         let Some(node) = self.scene.world().node(member) else {
             return;
@@ -247,7 +245,6 @@ impl Session {
 
     /// Returns a hash that changes whenever the rows or columns of [`Self::store_model`] could. A
     /// renewal, a read or the delivery of an event leaves it unchanged.
-    #[doc(hidden)]
     pub fn store_rows_fingerprint(&self, member: usize) -> u64 {
         let mut hash = StateHash::new();
         hash.u64(self.navigation_count).len(self.current_branch);
@@ -418,7 +415,6 @@ impl Session {
     }
 
     /// Describes those of the leases that still exist.
-    #[doc(hidden)]
     pub fn lease_models_of(&self, ids: &[LeaseId]) -> Vec<LeaseModel> {
         let Some(node) = self.lessor_node().filter(|_| !ids.is_empty()) else {
             return Vec::new();

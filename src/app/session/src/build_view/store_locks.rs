@@ -55,7 +55,6 @@ impl Scene {
 
 impl Session {
     /// Returns whether a lock's key held the lock at `revision`, or `None` for any other key.
-    #[doc(hidden)]
     pub fn holds_lock(&self, member: usize, key: &[u8], revision: u64) -> Option<bool> {
         let store = &self.scene.world().node(member)?.state().store;
         let version = store

@@ -21,7 +21,7 @@ impl Session {
         self.build_store_view(&query, true)
     }
 
-    pub(crate) fn build_store_view(&self, query: &StoreQuery, has_every_key: bool) -> StoreView {
+    pub fn build_store_view(&self, query: &StoreQuery, has_every_key: bool) -> StoreView {
         let columns = match has_every_key {
             true => Columns::EveryRevisionAndKey,
             false => Columns::EveryRevision,

@@ -51,7 +51,6 @@ impl Session {
     }
 
     /// Returns the member that the next command in `shell` would be sent to.
-    #[doc(hidden)]
     pub fn member_for_next_command(&self, shell: &str) -> Option<usize> {
         member_at_endpoints(&self.scene, self.scene.shell(shell)?, None)
     }

@@ -9,7 +9,6 @@ use units::{Release, sentences};
 sentences! {
     /// Says that a member was started without the effect of some flags.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum IgnoredFlags;
 
     DataDir

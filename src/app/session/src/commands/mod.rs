@@ -25,8 +25,6 @@ mod split;
 mod suggest;
 mod usage;
 
-#[doc(hidden)]
-pub use crate::compat::commands::*;
 pub(super) use clock::parse_scaled_decimal;
 pub use clock::{ClockCommand, parse_clock_command};
 pub use editor::parse_editor_command;

@@ -6,7 +6,6 @@ use units::sentences;
 sentences! {
     /// A notice. The released `Line` has no field for it, so each value is quoted for [`Self::parse`].
     #[derive(Clone, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum Notice;
 
     AddressMapped(address: String, member: String)

@@ -11,7 +11,6 @@ use crate::{
 use lesson::Lesson;
 
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct ReviewedCommand {
     pub text: String,
     /// The step of the task that the command belongs to.

@@ -9,7 +9,6 @@ use sim::{CrashStep, Fault};
 /// Something that a user or an external client does to a session. Inputs are recorded, and replaying
 /// them reproduces the session.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Input {
     /// Submits one or more lines to a shell. They run at the prompt, are queued behind a running
     /// command, or become that command's input if it is reading.

@@ -16,7 +16,6 @@ use crate::{
 
 /// The part of the transcript to return.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ConsoleQuery {
     /// The number of entries up to the playhead. In the past, as many later ones are added.
     pub count: usize,
@@ -52,7 +51,6 @@ impl ConsoleQuery {
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Console {
     /// Oldest first.
     pub entries: Vec<ConsoleEntry>,
@@ -65,7 +63,6 @@ pub struct Console {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ConsoleEntry {
     /// IDs increase along a branch.
     pub id: u64,
@@ -81,7 +78,6 @@ pub struct ConsoleEntry {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum EntryContent {
     Output(Box<CommandOutput>),
     Fault(Arc<FaultEvent>),
@@ -91,7 +87,6 @@ pub enum EntryContent {
 
 /// A command with its first output, or output that it printed after another entry.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct CommandOutput {
     pub run: u64,
     pub shell: String,
@@ -118,7 +113,6 @@ pub struct CommandOutput {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum OutputRow {
     Line(Arc<Line>),
     /// The `rows` before this one were printed `times` times in all.
@@ -132,7 +126,6 @@ pub enum OutputRow {
 
 /// One comparison of a transaction, with what the store held.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Comparison {
     /// The target as etcdctl names it, such as `mod`.
     pub target: &'static str,
@@ -146,7 +139,6 @@ pub struct Comparison {
 
 /// A request that belongs to a console entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct EntryRequest {
     pub key: RequestKey,
     /// When it was sent. For a watch event, when a member received the write. For the end of a stream, when

@@ -7,7 +7,6 @@ use units::LeaseId;
 
 /// A command that keeps running, such as a watch, a loop or anything started with `&`.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Job {
     /// The run ID of the job's command line.
     pub run: u64,
@@ -34,7 +33,6 @@ pub struct Job {
 
 /// What a job does. `letter` is the label of its lease.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum JobKind {
     Renewing {
         letter: String,
@@ -71,7 +69,6 @@ impl JobKind {
 
 /// Whether a client keeps a lease alive.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Renewal {
     #[default]
     None,

@@ -6,14 +6,12 @@ use crate::view::FaultEvent;
 use units::{Micros, Term};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Mark {
     pub time: Micros,
     pub kind: MarkKind,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum MarkKind {
     /// The first and the last revision of a series of writes.
     Writes(u64, u64),
@@ -26,7 +24,6 @@ pub enum MarkKind {
 
 /// What has happened to the cluster between two positions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ClusterNews {
     /// Whether there was a fault, or a change of the leader, the members or the alarms.
     pub has_changed: bool,

@@ -11,7 +11,6 @@ use units::{LeaseId, Micros, Revision};
 
 /// Selects the part of a member's store to show.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ModelQuery {
     pub member: usize,
     /// The key filter, in the syntax of `RevisionsQuery::filter`.
@@ -29,7 +28,6 @@ pub struct ModelQuery {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct StoreModel {
     /// The member's current revision.
     pub revision: u64,
@@ -62,7 +60,6 @@ pub struct StoreModel {
 
 /// One row of the store diagram: a single key, or all keys with a prefix.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Row {
     /// The row's key or prefix.
     pub key: Bytes,
@@ -89,7 +86,6 @@ pub struct Row {
 
 /// A value that `etcdctl lock` or a `concurrency.Mutex` wrote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LockRequest {
     pub mod_revision: u64,
     /// The revision at which the last earlier request was gone. `None` while one exists.
@@ -97,7 +93,6 @@ pub struct LockRequest {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Group {
     /// The number of the group's keys at the end of the window.
     pub keys: usize,
@@ -114,7 +109,6 @@ pub struct Group {
 
 /// The changes to a collapsed group since the previous column.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct GroupStep {
     pub revision: u64,
     /// The number of the group's keys at `revision`.
@@ -124,7 +118,6 @@ pub struct GroupStep {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LeaseModel {
     pub id: LeaseId,
     /// A short label for the lease, assigned in grant order: `A`, `B`, …
@@ -139,7 +132,6 @@ pub struct LeaseModel {
 
 /// A value that a member returned although the cluster had already replaced or deleted it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct StaleRead {
     pub member: usize,
     pub value: Bytes,

@@ -30,7 +30,6 @@ mod task;
 mod typed;
 mod undo;
 
-#[doc(hidden)]
 pub use crate::time::{Demonstration, DemonstrationStep};
 pub use autoplay::{
     is_at_step, open_at_step, open_custom_at_step, play_step, play_step_with_programs,

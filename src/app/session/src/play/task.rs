@@ -24,7 +24,6 @@ pub(super) struct TaskStart {
 
 /// The state of the reader's attempt at a task.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TaskStatus {
     /// Whether each of the step's `expects` is met.
     pub goals: Vec<bool>,

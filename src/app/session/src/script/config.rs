@@ -442,7 +442,6 @@ fn parse_with_default_cuts(text: &str, stalls: fn(&Config) -> bool) -> Result<Se
 sentences! {
     /// Why a cluster setting cannot take effect as written.
     #[derive(Clone, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum SettingProblem;
 
     Invalid(setting: String) "{setting} is not a valid cluster setting", "{setting} 不是有效的集群设置";

@@ -10,7 +10,6 @@ use units::{InputFormat, Micros};
 
 /// A recorded session, with everything that is needed to replay it.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Script {
     pub settings: Settings,
     pub dialect: Dialect,
@@ -27,7 +26,6 @@ pub struct Script {
 
 /// One branch of a script: a sequence of inputs and an end time.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ScriptBranch {
     pub name: String,
     /// The point at which this branch forks from its parent. `None` for the first branch.
@@ -39,7 +37,6 @@ pub struct ScriptBranch {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ScriptInput {
     pub place: ScriptTime,
     pub input: Input,

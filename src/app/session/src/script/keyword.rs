@@ -54,7 +54,6 @@ words! {
 words! {
     /// The keyword that identifies the kind of an input. It follows the time and the shell name on
     /// a script line.
-    #[non_exhaustive]
     InputKeyword {
         Line "$",
         /// A quoted command line, used if the command has control characters or trailing

@@ -73,15 +73,11 @@ mod unitless_times;
 mod version1;
 mod write;
 
-pub use crate::compat::recording::*;
-#[doc(hidden)]
-pub use crate::compat::script::*;
 pub use config::{
     SettingProblem, format_config, format_new_settings, format_settings, parse_config,
     parse_new_settings, parse_settings, usable_settings,
 };
 pub use contents::{Script, ScriptBranch, ScriptInput};
-#[doc(hidden)]
 pub use keyword::InputKeyword;
 pub use keyword::{Directive, ExternalCallKeyword, SignalName};
 pub(crate) use limits::{check_size, max_written_len};

@@ -9,7 +9,6 @@ use super::{
 };
 use crate::{
     Input, Navigation, Position, Refusal, Seek, Session, Stamp,
-    compat::RecordingCache,
     scene::Scene,
     time::{Replay, Stop},
 };
@@ -24,7 +23,6 @@ pub struct Playback {
     script: Script,
     line_numbers: Vec<Vec<usize>>,
     unfinished_at: Option<usize>,
-    pub(crate) released: RecordingCache,
     /// The index of the branch that is being replayed.
     branch: usize,
     next_input: usize,
@@ -89,7 +87,6 @@ impl Playback {
             script,
             line_numbers,
             unfinished_at,
-            released: RecordingCache::default(),
             branch: 0,
             next_input: 0,
             previous_stamp: Stamp::default(),
@@ -108,7 +105,6 @@ impl Playback {
     /// Supplies the contents of a file that the script references but does not contain. Returns
     /// whether the script was waiting for this file.
     pub fn supply_file(&mut self, file: &Bytes) -> bool {
-        self.released.take();
         self.script.supply_file(file)
     }
 

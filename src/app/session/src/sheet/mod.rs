@@ -15,8 +15,6 @@ mod experiment;
 mod scenarios;
 mod submission;
 
-#[doc(hidden)]
-pub use crate::compat::sheet::*;
 pub use attempt::Attempt;
 pub use experiment::{Experiment, Outcome, RUNS_PER_EXPERIMENT, median};
 pub use submission::{Mistake, Submission, SubmissionErrorKind};

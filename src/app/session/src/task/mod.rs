@@ -15,8 +15,6 @@ mod plan;
 mod setup;
 mod solution;
 
-#[doc(hidden)]
-pub use crate::compat::task::*;
 pub use evaluation::TaskResult;
 pub use messages::{Harm, UnmetGoal};
 
@@ -127,7 +125,6 @@ pub struct Text {
 
 impl Text {
     /// Converts the text to the type that lessons use.
-    #[doc(hidden)]
     pub fn to_model(&self) -> lesson::Text {
         let Self { en, zh } = self.clone();
         lesson::Text { en, zh }

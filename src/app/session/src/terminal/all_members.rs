@@ -11,7 +11,6 @@ use ctl::job::{Effect, Launch};
 use sim::{MemberFailure, Node, Power, normalized_host_port};
 
 /// The endpoint that makes a shell use every member, since script version 8.
-#[doc(hidden)]
 pub const ALL_MEMBERS: &str = "all";
 
 fn address(node: &Node) -> String {
@@ -129,7 +128,6 @@ impl Scene {
 
 impl Session {
     /// Returns whether the endpoint of `shell` is [`ALL_MEMBERS`].
-    #[doc(hidden)]
     pub fn uses_all_members(&self, shell: &str) -> bool {
         self.scene
             .shell(shell)

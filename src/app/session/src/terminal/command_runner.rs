@@ -34,7 +34,6 @@ struct CommandLocation {
 
 /// Derives a random seed for a command from the cluster's seed, the current time and the number of
 /// command lines that have been submitted.
-#[doc(hidden)]
 pub fn command_seed(world: &sim::World, runs: u64) -> u64 {
     let seed = world.config().seed ^ world.now().0.rotate_left(32);
     Rng::new(seed.wrapping_add(runs)).next_u64()

@@ -234,7 +234,6 @@ impl Session {
     }
 
     /// Returns the last request of the ticket's command, with its response if it has succeeded.
-    #[doc(hidden)]
     pub fn last_call(
         &self,
         ticket: &Ticket,
@@ -251,7 +250,6 @@ impl Session {
     }
 
     /// Returns the transaction that was answered last.
-    #[doc(hidden)]
     pub fn last_transaction(&self) -> Option<(&etcd::api::TxnRequest, &etcd::api::TxnResponse)> {
         use etcd::api::{Request, Response};
         use forms::{ClientRequest, ClientResponse};
@@ -269,7 +267,6 @@ impl Session {
     }
 
     /// Returns the words of `line` if it runs one program, without a pipe, a substitution or a file.
-    #[doc(hidden)]
     pub fn words_of_plain_command(&self, shell: &str, line: &str) -> Option<Vec<Vec<u8>>> {
         use shell::grammar::{Op, Redirect, parse_script};
 

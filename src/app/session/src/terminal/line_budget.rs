@@ -26,7 +26,6 @@ const MAX_REQUESTS: u64 = 200_000;
 
 /// The limit that a command line has reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LineLimit {
     /// The line waits for a watch, a keep-alive or another command that never ends by itself.
     EndlessWait,
@@ -136,7 +135,6 @@ impl LineBudget {
 
 impl Session {
     /// Returns whether the running command of `shell` is waiting for typed input.
-    #[doc(hidden)]
     pub fn is_reading_input(&self, shell: &str) -> bool {
         let running = self
             .scene

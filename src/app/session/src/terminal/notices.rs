@@ -19,7 +19,6 @@ impl Scene {
                     Notice::VariablesDropped(launcher, names)
                 }
                 ShellNotice::UnknownUser(user) => Notice::UserNotSimulated(user),
-                _ => continue,
             };
             self.print_notice(shell_index, &notice);
         }

@@ -30,11 +30,9 @@ pub(crate) const KUBEADM_SETUP_SHELL: &str = "kubeadm";
 pub const SCRIPT_SHELL: &str = "(script)";
 
 /// The name of the shell in which `etcdscope repl` runs typed lines.
-#[doc(hidden)]
 pub const REPL_SHELL: &str = "typed";
 
 /// The comment that ends a command line which the user did not write, so that `$LINENO` skips it.
-#[doc(hidden)]
 pub const UNNUMBERED_LINE: &str = " # unnumbered";
 
 /// The maximum number of queued commands in one shell. It is larger than any realistic paste.

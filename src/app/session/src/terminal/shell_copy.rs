@@ -93,7 +93,6 @@ impl Scene {
 
 impl Session {
     /// Returns the shell that has the user's state: the latest copy, or else the first shell.
-    #[doc(hidden)]
     pub fn prompt_shell(&self) -> &str {
         let scene = &self.scene;
         let named = scene.shell(scene.prompt_shell.as_deref().unwrap_or(FIRST_SHELL));
@@ -109,13 +108,11 @@ impl Session {
     }
 
     /// Returns whether the user has moved on from `shell` to a copy of it.
-    #[doc(hidden)]
     pub fn was_shell_left(&self, shell: &str) -> bool {
         self.scene.shell(shell).is_some_and(|shell| shell.was_left)
     }
 
     /// Returns whether a command that may never end, such as a watch, occupies `shell`.
-    #[doc(hidden)]
     pub fn is_shell_occupied(&self, shell: &str) -> bool {
         self.scene
             .shell(shell)
@@ -123,7 +120,6 @@ impl Session {
     }
 
     /// Returns whether the command in `shell` has become a [job](crate::model::Job).
-    #[doc(hidden)]
     pub fn keeps_running(&self, shell: &str) -> bool {
         self.scene
             .shell(shell)
@@ -132,7 +128,6 @@ impl Session {
 
     /// Returns the input that copies the shell `original`, and the name of the copy. It reuses a shell
     /// only if that holds nothing of the user's.
-    #[doc(hidden)]
     pub fn shell_copy(&self, original: &str) -> (Input, String) {
         let is_spare = |shell: &&Shell| {
             shell.name != original

@@ -20,7 +20,6 @@ pub struct Demonstration {
 
 /// What [`Demonstration::advance`] did.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum DemonstrationStep {
     /// Began a command. The clock should now run for it, but not past `until`.
     Command {

@@ -16,7 +16,6 @@ use crate::{
 
 /// The state of a replay after one event or input.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct ReplayedStep<'a> {
     scene: &'a Scene,
     pub facts: Vec<Fact>,
@@ -51,7 +50,6 @@ impl ReplayedStep<'_> {
 impl Session {
     /// Calls `visit` with the state just before the time `from`, and then after each step up to the
     /// playhead, until it returns `false`. A `from` that the history no longer has is moved to its start.
-    #[doc(hidden)]
     pub fn replay_facts(&self, from: Micros, visit: &mut dyn FnMut(ReplayedStep<'_>) -> bool) {
         let branch = &self.branches[self.current_branch];
         let before = from.min(self.now()).since(Micros(1));
@@ -75,7 +73,6 @@ impl Session {
     }
 
     /// Returns a call, a log entry, or the latest exchange on a stream, with the time of its latest response.
-    #[doc(hidden)]
     pub fn latest_exchange(&self, key: RequestKey) -> Option<(EntryRequest, Micros)> {
         let target = TraceTarget::for_request(&self.scene, key)?;
         let (RequestKey::Call(run, number) | RequestKey::Event(run, number, _)) = key else {
@@ -90,7 +87,6 @@ impl Session {
     }
 
     /// Returns the calls of the command with this run ID that are still stored.
-    #[doc(hidden)]
     pub fn recent_calls_of(&self, run: u64) -> impl Iterator<Item = &Request> {
         let exchanges = self
             .scene
@@ -104,13 +100,11 @@ impl Session {
     }
 
     /// Returns what has become of the request with this ID by the playhead.
-    #[doc(hidden)]
     pub fn outcome_of_request(&self, request: u64) -> Option<WriteOutcome> {
         Some(write_outcome(&self.scene, self.world().trail(request)?))
     }
 
     /// Returns the times before `until` at which the cluster's leader changed, latest first.
-    #[doc(hidden)]
     pub fn leader_changes_before(&self, until: Micros) -> impl Iterator<Item = Micros> {
         let changes = self.branches[self.current_branch]
             .chronicle
@@ -121,7 +115,6 @@ impl Session {
     }
 
     /// Returns the latest time before `until` at which `lease` was granted.
-    #[doc(hidden)]
     pub fn grant_time(&self, lease: LeaseId, until: Micros) -> Option<Micros> {
         let records = self.branches[self.current_branch].chronicle.leases.iter();
         let grants =

@@ -71,7 +71,6 @@ pub enum Seek {
 
 /// A move of the playhead or a change to the branches. Unlike an [`crate::Input`], it is not recorded.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Navigation {
     Seek(Seek),
     /// Creates a branch at the playhead and switches to it. `None` generates a name from the next

@@ -6,7 +6,6 @@ use super::WatchRow;
 
 /// How a write ended. A committed log entry can still fail when it is applied.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RequestOutcome {
     Applied,
     /// The write changed nothing. Holds the error, which is empty if no client has received it.
@@ -26,7 +25,6 @@ pub enum RequestOutcome {
 
 /// The client activity that the store diagram draws over a [`super::StoreView`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct StoreActivity {
     pub watches: Vec<WatchLane>,
     /// The outcome of the latest write, until the store changes again.
@@ -38,7 +36,6 @@ pub struct StoreActivity {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ReadResult {
     /// The number of keys returned.
     pub count: usize,
@@ -48,7 +45,6 @@ pub struct ReadResult {
 
 /// One client's successive watches of the same keys.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WatchLane {
     /// The name of the client's shell. Empty for an external client.
     pub shell: String,
@@ -67,7 +63,6 @@ pub struct WatchLane {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum WatchStatus {
     Connected,
     /// The client library is looking for a member, and will resume the watch by itself.
@@ -82,7 +77,6 @@ pub enum WatchStatus {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LaneEvent {
     pub revision: u64,
     /// Whether the revision's first change to a watched key is a deletion.
@@ -93,7 +87,6 @@ pub struct LaneEvent {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum EventDelivery {
     Live,
     /// The client received the event from history, on a connection that opened after the change.

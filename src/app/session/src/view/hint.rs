@@ -13,7 +13,6 @@ pub struct Hint {
 sentences! {
     /// Explains that a command used a lease's label from the pictures in place of its ID.
     #[derive(Clone, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum LeaseLabelHint;
 
     Live(label: String, id: String)
@@ -28,7 +27,6 @@ sentences! {
     /// Explains why a client can't connect to a member that uses TLS. Real etcdctl reports the reason
     /// only in a log line before its error.
     #[derive(Clone, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum TlsHint;
 
     /// The client connected without TLS.

@@ -35,8 +35,6 @@ mod watchers;
 mod waterfall;
 mod write_outcome;
 
-#[doc(hidden)]
-pub use crate::compat::view::*;
 pub use activity::*;
 pub use changed::StateChange;
 pub use cluster::*;

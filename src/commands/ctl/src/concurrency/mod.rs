@@ -15,8 +15,6 @@ mod observe;
 mod session;
 mod wait;
 
-#[doc(hidden)]
-pub use crate::compat::concurrency::*;
 use std::fmt;
 
 use bytes::Bytes;

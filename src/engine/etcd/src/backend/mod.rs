@@ -25,8 +25,6 @@ mod write;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
-pub use crate::compat::backend::*;
 use bytes::Bytes;
 use prost::Message as _;
 use sha2::{Digest as _, Sha256};

@@ -23,8 +23,6 @@ mod write;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
-pub use crate::compat::store::*;
 use std::fmt;
 
 use bytes::Bytes;

@@ -7,8 +7,6 @@
 mod kubeadm;
 mod pem;
 
-#[doc(hidden)]
-pub use crate::compat::tls::*;
 pub use kubeadm::{NODE, NODE_ADDRESS, PKI, files};
 
 use pem::{PemBlock, parse_blocks};

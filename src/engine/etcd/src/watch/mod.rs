@@ -27,9 +27,6 @@ use units::{Map, Micros, Set, StateHash};
 
 /// The interval at which unsynced watchers are sent past events.
 pub const SYNC_INTERVAL: Micros = Micros::from_ms(100);
-/// The interval at which delivery to victims (watchers on a blocked stream) is retried.
-#[deprecated(note = "unused; the simulation does not read this interval")]
-pub const RETRY_INTERVAL: Micros = Micros::from_ms(10);
 /// The maximum number of unsynced watchers served in one round.
 pub const WATCHERS_PER_SYNC: usize = 512;
 /// The maximum number of revisions sent to an unsynced watcher in one batch.

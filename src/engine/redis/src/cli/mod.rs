@@ -4,8 +4,6 @@
 mod parse;
 mod print;
 
-#[doc(hidden)]
-pub use crate::compat::cli::*;
 pub use parse::{ParsedLine, parse_line};
 pub use print::format_reply;
 

@@ -242,13 +242,6 @@ impl Sentinel {
         promoted.unwrap_or(&self.primary.address)
     }
 
-    /// Returns whether this sentinel considers the primary down (`SDOWN`), and whether a quorum
-    /// does (`ODOWN`).
-    #[deprecated(note = "unused in this workspace")]
-    pub const fn primary_down_flags(&self) -> (bool, bool) {
-        (self.primary.down, self.objectively_down)
-    }
-
     /// Returns the current epoch, and the stage of the failover that this sentinel has started, if
     /// any.
     pub fn failover(&self) -> (u64, Option<FailoverStage>) {

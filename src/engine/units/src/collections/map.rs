@@ -59,12 +59,6 @@ impl<K, V> Map<K, V> {
         self.iter().map(|(_, value)| value)
     }
 
-    /// Returns the entry with the smallest key.
-    #[deprecated(note = "unused; use `iter().next()` instead")]
-    pub fn first_key_value(&self) -> Option<(&K, &V)> {
-        self.iter().next()
-    }
-
     fn iter_at(&self, (chunk, slot): (usize, usize)) -> Iter<'_, K, V> {
         let mut chunks = self.chunks[chunk.min(self.chunks.len())..].iter();
         let entries = chunks

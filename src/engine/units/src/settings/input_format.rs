@@ -3,7 +3,6 @@
 /// Selects the behavior of the shell, its programs and the cluster. An input from a saved session keeps
 /// the behavior that it had, so that the session makes the same writes when it is replayed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum InputFormat {
     /// Versions 1 to 4.
     V4 = 4,

@@ -5,8 +5,6 @@ mod commands;
 mod compact;
 mod defragment;
 
-#[doc(hidden)]
-pub use crate::compat::advice::*;
 pub use commands::{
     ClusterInfo, Remedy, SizeForecast, Step, cleanup_commands, has_nospace_alarm,
     kubeadm_connection_hint, summarize_remedy,

@@ -4,8 +4,6 @@ mod comparison;
 mod strings;
 mod table;
 
-#[doc(hidden)]
-pub use crate::compat::text::*;
 use std::cmp::Reverse;
 
 use kubernetes::ObjectName;

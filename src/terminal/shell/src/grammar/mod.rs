@@ -24,8 +24,6 @@ mod tests;
 mod warning;
 mod word;
 
-#[doc(hidden)]
-pub use crate::compat::grammar::*;
 pub use arithmetic::{Names, evaluate};
 pub use assign::is_assignment;
 pub(crate) use command_marker::CommandMarker;

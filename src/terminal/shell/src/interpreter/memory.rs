@@ -361,7 +361,6 @@ impl Memory {
         is_dynamic || is_provided || self.get(name).is_some()
     }
 
-    #[doc(hidden)]
     pub fn has_function(&self, name: &str) -> bool {
         self.state.functions.contains_key(name)
     }

@@ -9,7 +9,6 @@ const MAX_NOTICES: usize = 20;
 
 /// Something that the user must be told, even if standard error is redirected.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ShellNotice {
     /// The command line was stopped, because it expands this variable of bash.
     UnsupportedVariable(String),

@@ -161,7 +161,6 @@ impl Interpreter {
     }
 
     /// Describes the job that owns the call or stream with this ID.
-    #[doc(hidden)]
     pub fn sender_of(&self, request: u32) -> Option<crate::Sender> {
         self.job_of_request(request).map(Job::sender)
     }
@@ -173,7 +172,6 @@ impl Interpreter {
     }
 
     /// Whether a program of this command line has printed its help.
-    #[doc(hidden)]
     pub const fn has_printed_help(&self) -> bool {
         self.shared.has_printed_help
     }

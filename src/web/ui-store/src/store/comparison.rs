@@ -26,8 +26,10 @@ impl ComparedStore {
     pub(super) fn simplify(&self, view: &mut StoreModel) {
         for key in &self.keys {
             if let Err(place) = view.rows.binary_search_by(|row| row.key.cmp(key)) {
-                let mut row = Row::default();
-                row.key = key.clone();
+                let row = Row {
+                    key: key.clone(),
+                    ..Row::default()
+                };
                 view.rows.insert(place, row);
             }
         }

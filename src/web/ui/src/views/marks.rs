@@ -57,7 +57,6 @@ fn labeled_marks(host: &Host, strings: &Strings, groups_writes: bool) -> Vec<Mar
             MarkKind::LeaseEnd(revision) => (Kind::LeaseEnd, format!("revision {revision}")),
             MarkKind::Fault(fault) => (Kind::Fault, strings.language.localize(&*fault)),
             MarkKind::Election(leader) => (Kind::Election, (strings.player().elected)(&leader)),
-            _ => return None,
         };
         Some(Mark {
             time: mark.time,

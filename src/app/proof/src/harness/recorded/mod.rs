@@ -22,8 +22,6 @@ mod shell_script;
 pub mod transcript;
 mod variables;
 
-#[doc(hidden)]
-pub use crate::compat::harness_recorded::*;
 pub use case::{Action, Case, CaseError, CaseSetup, CaseStep, Parser, Stdin};
 pub use case_run::CaseRun;
 pub use compare::diff_transcripts;

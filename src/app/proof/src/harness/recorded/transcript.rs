@@ -1,8 +1,6 @@
 //! Parses and formats transcripts, which list the output of each step in the format of the
 //! recordings. It must not depend on how the steps were run.
 
-#[doc(hidden)]
-pub use crate::compat::harness_recorded_transcript::*;
 use std::fmt;
 
 /// The transcript of one step of a test case.

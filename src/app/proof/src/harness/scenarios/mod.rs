@@ -12,8 +12,6 @@ mod print;
 pub mod scenario;
 mod tables;
 
-#[doc(hidden)]
-pub use crate::compat::harness_scenarios::*;
 pub use cluster::{Member, MemberSetup, PendingMessage, ScenarioCluster};
 pub use datadriven::{Argument, Block, parse_blocks};
 

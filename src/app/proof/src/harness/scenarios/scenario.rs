@@ -27,8 +27,6 @@ use super::{
     cluster::{MemberSetup, ScenarioCluster, parse_conf_changes},
     print,
 };
-#[doc(hidden)]
-pub use crate::compat::harness_scenarios_scenario::*;
 use raft::{
     ConfChange, Config, Configuration, EntryKind, Input, ReadContext, ReadOnly, Transition,
 };

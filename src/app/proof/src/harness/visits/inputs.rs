@@ -205,7 +205,6 @@ impl Inputs {
 
     /// Generates a random input for the script keyword `keyword`. The round-trip tests fail until a
     /// new keyword has a generator.
-    #[doc(hidden)]
     pub fn generate_input(&mut self, keyword: InputKeyword, session: &Session) -> Input {
         let shell = self.random_shell_name(session);
         match keyword {
@@ -277,7 +276,6 @@ impl Inputs {
                 }
             }
             InputKeyword::Reseed => Input::Reseed(self.rng.next_u64()),
-            _ => unreachable!("{keyword:?} has no generator"),
         }
     }
 

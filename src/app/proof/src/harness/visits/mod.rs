@@ -6,8 +6,6 @@
 mod faults;
 mod inputs;
 
-#[doc(hidden)]
-pub use crate::compat::harness_visits::*;
 pub use faults::FaultKind;
 pub use inputs::Inputs;
 

@@ -12,7 +12,6 @@ use units::Micros;
 
 /// The reason why a caption does not fit a session.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Difference {
     /// This key has another value, is missing, or should not exist.
     Key(String),

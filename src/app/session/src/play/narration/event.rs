@@ -4,7 +4,6 @@ use units::sentences;
 
 sentences! {
     #[derive(Clone, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum Event;
 
     Elected(member: String, term: u64, voters: String)

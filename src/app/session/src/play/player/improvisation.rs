@@ -6,7 +6,6 @@ use crate::{Navigation, Position, Refusal, Seek, Session, play::undo::before_pre
 
 /// What has happened since the session left the script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Improvisation {
     pub(super) start: Position,
     /// Makes each further input a change, so that views are drawn again.

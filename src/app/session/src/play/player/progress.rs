@@ -10,7 +10,6 @@ use units::{LeaseId, Micros};
 
 /// A snapshot of the user's progress through the open lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Progress {
     /// Whether each step is done. A step that the reader has not reached never is.
     pub steps_done: Vec<bool>,

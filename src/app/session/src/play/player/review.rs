@@ -20,7 +20,6 @@ const OWN_COMMAND_TIMEOUT: Micros = Micros::from_secs(10);
 
 /// How the session relates to the lesson's script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Standing {
     /// Only the script has run.
     #[default]

@@ -11,7 +11,6 @@ use units::Set;
 pub(super) const FINISHING_STEPS: usize = 12;
 
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct AttackRun {
     /// The attack has succeeded if this game is won.
     pub game: Game,

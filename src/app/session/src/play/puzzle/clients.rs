@@ -24,7 +24,6 @@ const MAX_STEP: Micros = Micros::from_secs(10);
 const MAX_CPU_SLICES: u64 = 2_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ClientState {
     /// The process is about to send a request.
     Ready,
@@ -35,7 +34,6 @@ pub enum ClientState {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ClientView {
     pub state: ClientState,
     /// The main goroutine's line in [`Game::shown_code`].

@@ -8,7 +8,6 @@ use crate::{
 use units::sentences;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Comparison {
     /// Each of the goal's revisions that can still be read, and whether it matches.
     pub revisions: Vec<(u64, bool)>,
@@ -38,7 +37,6 @@ sentences! {
 
 sentences! {
     #[derive(Clone, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum Difference;
 
     MissingRevision(revision: u64) "Next: make revision {revision}.", "下一步：生成 revision {revision}。";

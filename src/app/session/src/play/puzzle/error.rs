@@ -5,7 +5,6 @@ use units::sentences;
 
 sentences! {
     #[derive(Clone, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum MoveError;
 
     Impossible "That move is not possible now.", "现在不能这样操作。";

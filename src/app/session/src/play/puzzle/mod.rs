@@ -46,7 +46,6 @@ pub struct Game {
 }
 
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Turn {
     pub played: Move,
     /// The session after each of the move's inputs, and at its end. Only time passes from one to the

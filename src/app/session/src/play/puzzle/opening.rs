@@ -16,7 +16,6 @@ pub(super) const ELECTION_TIMEOUT: Micros = Micros::from_secs(5);
 
 /// What the moves are played against.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Variant {
     Original,
     /// This Go code replaces the code with the bug.

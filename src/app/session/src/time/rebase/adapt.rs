@@ -12,7 +12,6 @@ use units::{InputFormat, Micros, sentences};
 sentences! {
     /// Why an input no longer applies.
     #[derive(Clone, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum SkipReason;
 
     Rejected(why: Refusal) "{why}";
@@ -23,7 +22,6 @@ sentences! {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct SkippedInput {
     /// Its index and its time in the original.
     pub index: usize,

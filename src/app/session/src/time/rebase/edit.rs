@@ -34,7 +34,6 @@ fn split(text: &str, is_go: bool) -> Option<Vec<String>> {
 
 impl Session {
     /// Returns the ID of the entry that has the command or the clicked fault behind the entry `id`.
-    #[doc(hidden)]
     pub fn editable_entry(&self, id: u64) -> Option<u64> {
         let log = self.event_log();
         let input = log.entry_with_id(id)?.origin.input?;
@@ -112,7 +111,6 @@ impl Session {
     }
 
     /// Returns the command of a console entry, for editing. It is empty for a crash at a step of a write.
-    #[doc(hidden)]
     pub fn editable_text(&self, id: u64) -> Option<String> {
         let mut source = self.source_of_entry(id)?;
         Some(source.commands.swap_remove(source.own))

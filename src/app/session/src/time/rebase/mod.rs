@@ -34,7 +34,6 @@ const WAIT_MAX: Micros = Micros::from_secs(120);
 sentences! {
     /// Why the past cannot be changed.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    #[non_exhaustive]
     pub enum RebaseError;
 
     ExternalClients
@@ -386,7 +385,6 @@ impl Session {
     ///
     /// # Errors
     /// Fails if the session has too many branches, or no room for the inputs.
-    #[doc(hidden)]
     pub fn adopt_branch(&mut self, rebased: &Self, name: &str) -> Result<(), Refusal> {
         if self.branches.len() >= BRANCHES_MAX {
             return Err(Refusal::TooManyBranches(BRANCHES_MAX));

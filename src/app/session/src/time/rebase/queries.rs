@@ -8,20 +8,17 @@ use crate::{Position, Seek, Session};
 
 impl Session {
     /// Returns the index of the input that caused a console entry.
-    #[doc(hidden)]
     pub fn input_of_entry(&self, id: u64) -> Option<usize> {
         self.event_log().entry_with_id(id)?.origin.input
     }
 
     /// Returns the position just before an input.
-    #[doc(hidden)]
     pub fn position_before_input(&self, inputs: usize) -> Option<Position> {
         let stamp = self.branches[self.current_branch].input_at(inputs)?.stamp;
         Some(Position { stamp, inputs })
     }
 
     /// Returns the position before all events and inputs of this time.
-    #[doc(hidden)]
     pub fn position_before_time(&self, time: Micros) -> Position {
         let mut copy = self.without_other_branches();
         // Seeking to a time cannot fail.
@@ -30,7 +27,6 @@ impl Session {
     }
 
     /// Returns the index of the input that completed the command with this run ID.
-    #[doc(hidden)]
     pub fn input_of_run(&self, run: u64) -> Option<usize> {
         let branch = &self.branches[self.current_branch];
         Some(
@@ -43,7 +39,6 @@ impl Session {
     }
 
     /// Returns a recent call's request, and its result once the client has one.
-    #[doc(hidden)]
     pub fn recent_call(
         &self,
         call: (u64, u32),
@@ -61,14 +56,12 @@ impl Session {
     }
 
     /// Returns when a revision was first applied.
-    #[doc(hidden)]
     pub fn time_of_revision(&self, revision: u64) -> Option<Micros> {
         let writes = &self.branches[self.current_branch].chronicle.writes;
         let write = writes.get(writes.partition_point(|write| write.revision < revision))?;
         (write.revision == revision).then_some(write.at.stamp.time)
     }
 
-    #[doc(hidden)]
     pub fn lease_of_letter(&self, letter: &str) -> Option<LeaseId> {
         self.branches[self.current_branch]
             .chronicle

@@ -110,7 +110,6 @@ pub(super) fn render_output(
             OutputRow::Gap(lines) => {
                 insertions.push((last, fold_button(&key, (strings.gap)(*lines))));
             }
-            _ => {}
         }
     }
     let last = rows.len() - 1;
