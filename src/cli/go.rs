@@ -112,17 +112,13 @@ fn explain_silence(session: &Session, status: Status) -> String {
     }
 }
 
-/// Reads the line of standard input that has this zero-based index, or returns `None` at the end.
-fn read_line(index: usize) -> Result<Option<String>> {
+/// Reads a line of standard input, or returns `None` at the end.
+fn read_line() -> Result<Option<String>> {
     let mut line = Vec::new();
     if io::stdin().lock().read_until(b'\n', &mut line)? == 0 {
         return Ok(None);
     }
-    String::from_utf8(line).map(Some).or_else(|error| {
-        // Blank lines stand for the earlier ones, so that the message has the right line number.
-        let input = [vec![b'\n'; index], error.into_bytes()].concat();
-        require_utf8(&input).map(|_| None).map_err(Error::msg)
-    })
+    Ok(Some(require_utf8(&line).map_err(Error::msg)?.to_owned()))
 }
 
 /// Standard input, read on a thread so that the program's other goroutines keep running.
@@ -135,7 +131,7 @@ impl Stdin {
     fn open() -> Self {
         let (sender, lines) = mpsc::sync_channel(0);
         thread::spawn(move || {
-            let mut lines = (0..).map_while(|index| read_line(index).transpose());
+            let mut lines = std::iter::from_fn(|| read_line().transpose());
             lines.try_for_each(|line| sender.send(line))
         });
         Self {

@@ -7,7 +7,7 @@ use std::{
     path::Path,
 };
 
-use anyhow::{Result, bail};
+use anyhow::{Context as _, Result, bail};
 
 use session::{MAX_SNAPSHOT_BYTES, Session, script::Playback};
 use units::{decode_text_file, strip_ansi_escapes};
@@ -96,7 +96,7 @@ pub(super) fn warn_about_script(path: &str, playback: &Playback) {
     }
 }
 
-/// Yields each line of an input as soon as it arrives, or an error if the input is not text.
+/// Yields each line of standard input as soon as it arrives, or an error if the input is not text.
 pub(super) struct TextLines<R> {
     input: R,
     pending: VecDeque<String>,
@@ -123,7 +123,7 @@ impl<R: BufRead> TextLines<R> {
         // UTF-16 cannot be split at newline bytes, so it is read all at once.
         let first = self.input.fill_buf()?;
         let has_bom = first.starts_with(b"\xff\xfe") || first.starts_with(b"\xfe\xff");
-        if !self.has_read_input && (has_bom || first.contains(&0)) {
+        if !self.has_read_input && has_bom {
             bytes = read_limited(&mut self.input, MAX_TEXT_BYTES)?;
         } else if (&mut self.input)
             .take(MAX_TEXT_BYTES + 1)
@@ -136,14 +136,7 @@ impl<R: BufRead> TextLines<R> {
             );
         }
         self.has_read_input |= !bytes.is_empty();
-        let text = match decode_text_file(&bytes) {
-            Ok(text) => text,
-            Err(_) => {
-                // More input makes it easier to identify the encoding.
-                bytes.extend(read_limited(&mut self.input, MAX_TEXT_BYTES)?);
-                decode_text_file(&bytes)?
-            }
-        };
+        let text = decode_text_file(&bytes).context("standard input")?;
         self.pending.extend(text.lines().map(str::to_owned));
         Ok(())
     }

@@ -32,7 +32,7 @@ async function expectGradeBook(page, release) {
   const details = parseCsv(release.read("details.csv"));
   await expect(page.locator(".class-summary")).toContainText(`${details.length} of ${details.length} checked`);
   if (release.has("grades.csv"))
-    expect(await download({ page }, "Save grades as CSV")).toBe(release.read("grades.csv"));
+    expect(parseCsv(await download({ page }, "Save grades as CSV"))).toEqual(parseCsv(release.read("grades.csv")));
   const rows = parseCsv(await download({ page }, "Save every file's details"));
   expect(rows).toEqual(expect.arrayContaining(details.map((row) => expect.objectContaining(row))));
 }

@@ -99,11 +99,6 @@ fn encoding_variants(text: &str) -> Vec<(&'static str, Vec<u8>)> {
             "UTF-16, big",
             encode_utf16(text, "\u{feff}", u16::to_be_bytes),
         ),
-        ("UTF-16, unmarked", encode_utf16(text, "", u16::to_le_bytes)),
-        (
-            "big, unmarked",
-            encode_utf16(&windows, "", u16::to_be_bytes),
-        ),
         (
             "colours",
             wrap_lines("\u{1b}[32m", "\u{1b}[0m").into_bytes(),
@@ -172,14 +167,23 @@ fn every_command_handles_common_encodings_and_line_endings() {
                 "{line}: {variant}"
             );
         }
-        // These bytes are the Chinese word for "text" in GB18030.
-        let (out, err, code) = dir.run_cli_on_file(line, name, b"# \xce\xc4\xb1\xbe\n");
-        let message = out + &err;
-        assert!(
-            message.contains("GB18030") && message.contains("UTF-8"),
-            "{line}: {message}"
-        );
-        assert_ne!(code, Some(0), "{line}");
+        let unmarked_utf16 = encode_utf16(text, "", u16::to_le_bytes);
+        // The first is the Chinese word for "text" in GB18030.
+        for bytes in [&b"# \xce\xc4\xb1\xbe\n"[..], &unmarked_utf16] {
+            let (out, err, code) = dir.run_cli_on_file(line, name, bytes);
+            let source = if line.ends_with('<') {
+                "standard input"
+            } else {
+                "FILE"
+            };
+            let message = out + &err;
+            assert!(
+                message.contains(&format!("{source}: this is not text"))
+                    && message.contains("encoding UTF-8"),
+                "{line}: {message}"
+            );
+            assert_ne!(code, Some(0), "{line}");
+        }
         let (out, err, _) = dir.run_cli_on_file(line, name, b"");
         let message = out + &err;
         assert!(message.contains("empty"), "{line}: {message}");

@@ -143,6 +143,14 @@ fn lessons_in_released_links_can_be_finished() {
     }
 }
 
+fn csv_cells(file: &[u8]) -> Vec<csv::StringRecord> {
+    let reader = csv::ReaderBuilder::new()
+        .has_headers(false)
+        .from_reader(file);
+    let rows: Result<_, _> = reader.into_records().collect();
+    rows.expect("the file is CSV")
+}
+
 /// Not every release could save `grades.csv`. For the others, this checks that every file counts.
 /// Rerunning the experiments is slow, so the default tier takes one release.
 #[test]
@@ -156,7 +164,10 @@ fn released_homework_and_sheets_get_the_same_grades() {
         assert!(output.status.success(), "{details:?}");
         let grades = details.with_file_name("grades.csv");
         if grades.exists() {
-            assert_eq!(String::from_utf8_lossy(&output.stdout), read(grades));
+            assert_eq!(
+                csv_cells(&output.stdout),
+                csv_cells(read(grades).as_bytes())
+            );
         }
     }
 }

@@ -10,6 +10,7 @@ use std::{
 
 use anyhow::{Result, anyhow, bail};
 use clap::Parser as _;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use server_protocol::MemberPortStatus;
 use session::script;
 use tokio::{
@@ -164,7 +165,10 @@ fn start_with_web_app(
     let mut url = format!("http://127.0.0.1:{port}/?key={secret}");
     if is_custom {
         url.push_str("&world=");
-        url.push_str(&percent_encode(&script::format_new_settings(config)));
+        url.extend(utf8_percent_encode(
+            &script::format_new_settings(config),
+            NON_ALPHANUMERIC,
+        ));
     }
     let (sockets, socket_receiver) = tokio::sync::mpsc::channel(1);
     let (request_sender, request_receiver) = tokio::sync::mpsc::unbounded_channel();
@@ -187,15 +191,6 @@ fn start_with_web_app(
     };
     tokio::spawn(web_app::listen(listener, Arc::new(server)));
     Ok((session, members, Some(url)))
-}
-
-/// Percent-encodes every byte except ASCII letters and digits, for use in a URL.
-fn percent_encode(text: &str) -> String {
-    let bytes = text.bytes().map(|byte| match byte {
-        byte if byte.is_ascii_alphanumeric() => char::from(byte).to_string(),
-        byte => format!("%{byte:02X}"),
-    });
-    bytes.collect()
 }
 
 /// Waits for Ctrl-C or, on Unix, `SIGTERM`.

@@ -25,7 +25,7 @@ async function disk(browser) {
   assert.equal((await put(page)).stdout, "OK\n");
   const judged = await page.evaluate(() => new Promise((done, failed) => {
     const worker = new Worker(window.etcdscopeWorker, { type: "module" });
-    worker.onmessage = ({ data }) => done(data);
+    worker.onmessage = ({ data }) => done(data instanceof Uint8Array && "ready");
     worker.onerror = () => failed(new Error("no worker"));
   }));
   assert.equal(judged, "ready");

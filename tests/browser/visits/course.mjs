@@ -86,7 +86,7 @@ async function dropped(browser, base) {
   const trouble = visitor.byTestId("story").getByRole("alert");
   // 一课 in GB18030.
   await drop(visitor, "mine.story", Buffer.from("title \xd2\xbb\xbf\xce\r\n", "latin1"));
-  assert.match(await trouble.innerText(), /GB18030.*UTF-8/);
+  assert.match(await trouble.innerText(), /mine\.story.*另存为 UTF-8/);
   await drop(visitor, "mine.story", Buffer.alloc(0));
   await trouble.getByText("文件是空的").waitFor();
   await drop(visitor, "mine.story", windows(LESSON));

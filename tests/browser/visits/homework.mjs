@@ -109,7 +109,7 @@ async function assignAndCollect(browser, base) {
   assert.deepEqual(await violations(teacher.page), []);
   const lines = (await download(teacher, "Save every file's details")).trim().split("\r\n");
   assert.equal(lines.length, 6);
-  assert.equal(lines[1], `"'=王小明","My lesson","verified",2,2,0,1,"A wrong answer",0,"007","","a.homework"`);
+  assert.equal(lines[1], `"'=王小明","My lesson","verified",2,2,0,1,"A wrong answer",0,007,"","a.homework"`);
   assert.ok(lines.some((line) => line.startsWith(`"'=王小明","","duplicate of a.homework"`)));
 
   await teacher.button("Remove a.homework").click();

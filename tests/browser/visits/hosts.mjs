@@ -57,7 +57,7 @@ async function wasm(browser) {
     assert.equal((await page.evaluate(() => etcdscope.exec("go run a.go"))).stderr, "2\n");
     const stood = await page.evaluate(() => new Promise((done, failed) => {
       const worker = new Worker(window.etcdscopeWorker, { type: "module" });
-      worker.onmessage = ({ data }) => done(data);
+      worker.onmessage = ({ data }) => done(data instanceof Uint8Array && "ready");
       worker.onerror = () => failed(new Error("no worker"));
     }));
     assert.equal(stood, "ready");

@@ -93,7 +93,7 @@ const handed = (lang, viewport) => async (browser, base) => {
   await dialog.getByRole("button", { name: words.names }).click();
   assert.match(await pictures.first().innerHTML(), /class="who"[^>]*>[^<]*王 小明/);
   const [, table] = await saved(visitor, words.table);
-  assert.match(table, /^"王 小明","[^"]+","[^"]+",0,\d+,\d+,10,\d+,\d+,\d+,\d+,"007","'=1/m);
+  assert.match(table, /^"王 小明","[^"]+","[^"]+",0,\d+,\d+,10,\d+,\d+,\d+,\d+,007,"'=1/m);
   assert.match(table, /^\ufeff"/);
   assert.ok(table.includes(`"'=1+1 <b>\nquorum"`), table);
   await visitor.leave();

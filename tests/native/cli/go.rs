@@ -51,14 +51,17 @@ fn input_in_another_encoding_is_rejected_with_the_reason() {
     let workspace = Workspace::new();
     let program =
         r#"package main; import ("io"; "os"); func main() { io.Copy(os.Stdout, os.Stdin) }"#;
-    for (input, encoding) in [
-        (r"\xff\xfea\0\n\0", "UTF-16"),
-        (r"ok\n\xcf\xdf\xc2\xb7\xb3\xb5\xd5\xbe\n", "GBK"),
+    // UTF-16 and GBK.
+    for input in [
+        r"\xff\xfea\0\n\0",
+        r"ok\n\xcf\xdf\xc2\xb7\xb3\xb5\xd5\xbe\n",
     ] {
         let output = workspace.run(&format!(
             "echo '{program}' >a.go; printf '{input}' | etcdscope go run a.go"
         ));
-        let names_both = output.stderr.contains(encoding) && output.stderr.contains("as UTF-8");
-        assert!(output.code == 2 && names_both, "{output:?}");
+        let is_explained = output
+            .stderr
+            .contains("standard input: this is not text in UTF-8");
+        assert!(output.code == 2 && is_explained, "{output:?}");
     }
 }

@@ -221,18 +221,15 @@ fn source_in_another_encoding_is_rejected_with_the_reason() {
     let mut session = replay(7, "", "true");
     let source = |text: &[u8]| [b"package main; func main() { print(\"", text, b"\") }"].concat();
     let utf16 = source(b"a").into_iter().flat_map(|byte| [byte, 0]);
-    for (bytes, expected) in [
-        ([0xff, 0xfe].into_iter().chain(utf16).collect(), "UTF-16"),
-        (source(b"\xcf\xdf\xc2\xb7\xb3\xb5\xd5\xbe"), "GBK"),
+    for bytes in [
+        [0xff, 0xfe].into_iter().chain(utf16).collect(),
+        source(b"\xcf\xdf\xc2\xb7\xb3\xb5\xd5\xbe"),
     ] {
         let (path, bytes) = ("a.go".to_owned(), bytes.into());
         session
             .apply_input(Input::File { path, bytes })
             .expect("the file is small");
         let error = stderr_of(&mut session, "go run a.go");
-        assert!(
-            error.contains(expected) && error.contains("UTF-8"),
-            "{error}"
-        );
+        assert!(error.contains("a.go: this is not text in UTF-8"), "{error}");
     }
 }

@@ -164,7 +164,7 @@ fn sheet_of_another_release_counts_without_being_run_again() {
     let csv = gradebook::GradeBook::new(vec![entry]).to_csv(false);
     assert!(
         csv.ends_with(
-            "not re-checked, recorded by release\"\r\n\"王 小明\",\"007\",1,1,1,\"0.0.9\"\r\n"
+            "not re-checked, recorded by release\"\r\n\"王 小明\",007,1,1,1,\"0.0.9\"\r\n"
         ),
         "{csv}"
     );

@@ -31,11 +31,9 @@ const DETAILS: [Detail; 8] = [
     (Heading::Attempts, |cell| Some(cell.attempts.to_string())),
     (Heading::Hints, |cell| Some(cell.hints?.to_string())),
     (Heading::Time, |cell| cell.best.handed_in.map(format_time)),
-    (Heading::RecordedBy, |cell| {
-        cell.best.recorded_by.as_deref().map(quote)
-    }),
+    (Heading::RecordedBy, |cell| cell.best.recorded_by.clone()),
     (Heading::SharedWith, |cell| {
-        (!cell.shared_with.is_empty()).then(|| quote(&cell.shared_with.join(", ")))
+        (!cell.shared_with.is_empty()).then(|| cell.shared_with.join(", "))
     }),
 ];
 
@@ -50,44 +48,54 @@ pub fn format_time(seconds: u64) -> String {
     format!("{year}-{month:02}-{day:02} {hour:02}:{minute:02}")
 }
 
-/// Quotes text as a CSV cell. Text that starts like a formula gets a leading apostrophe, so that
-/// spreadsheets don't evaluate it.
-pub fn quote(text: &str) -> String {
+/// Gives text that starts like a formula a leading apostrophe, so that spreadsheets don't evaluate it.
+fn escape_formula(text: &str) -> String {
     let formula_prefixes = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
     let is_formula =
         text.starts_with(['\t', '\r']) || text.trim_start().starts_with(formula_prefixes);
-    format!(
-        "\"{}{}\"",
-        if is_formula { "'" } else { "" },
-        text.replace('"', "\"\"")
-    )
+    format!("{}{text}", if is_formula { "'" } else { "" })
+}
+
+/// Writes a CSV file for spreadsheets. Every cell that is not a number is quoted, and none is a formula.
+pub fn write_csv(rows: &[Vec<String>]) -> String {
+    // Without a BOM, Excel reads the file in the system's legacy encoding.
+    let bom = Vec::from("\u{feff}");
+    let mut writer = csv::WriterBuilder::new()
+        .flexible(true)
+        .quote_style(csv::QuoteStyle::NonNumeric)
+        .terminator(csv::Terminator::CRLF)
+        .from_writer(bom);
+    for row in rows {
+        let cells = row.iter().map(|cell| escape_formula(cell));
+        writer
+            .write_record(cells)
+            .expect("a `Vec` accepts every write");
+    }
+    let bytes = writer.into_inner().unwrap_or_default();
+    String::from_utf8(bytes).unwrap_or_default()
 }
 
 impl GradeBook {
     /// A missing submission is an empty cell, which a spreadsheet tells from a score of 0.
     pub fn to_csv(&self, is_chinese: bool) -> String {
-        // Without a BOM, Excel reads the file in the system's legacy encoding.
-        let mut lines = vec![String::new(); self.students.len() + 1];
-        lines[0].push('\u{feff}');
+        let mut rows = vec![Vec::new(); self.students.len() + 1];
         let mut add_column = |heading: Heading, value: &dyn Fn(&Student) -> Option<String>| {
             let values: Vec<_> = self.students.iter().map(value).collect();
-            let separator = match heading {
-                Heading::Name => "",
-                _ if values.iter().all(Option::is_none) => return,
-                _ => ",",
-            };
+            if !matches!(heading, Heading::Name) && values.iter().all(Option::is_none) {
+                return;
+            }
             let heading = match is_chinese {
                 true => heading.chinese(),
                 false => heading.to_string(),
             };
-            let cells = [Some(quote(&heading))].into_iter().chain(values);
-            for (line, cell) in lines.iter_mut().zip(cells) {
-                line.extend([separator, &cell.unwrap_or_default()]);
+            let cells = [Some(heading)].into_iter().chain(values);
+            for (row, cell) in rows.iter_mut().zip(cells) {
+                row.push(cell.unwrap_or_default());
             }
         };
-        add_column(Heading::Name, &|student| Some(quote(&student.name)));
+        add_column(Heading::Name, &|student| Some(student.name.clone()));
         add_column(Heading::StudentId, &|student| {
-            (!student.id.is_empty()).then(|| quote(&student.id))
+            (!student.id.is_empty()).then(|| student.id.clone())
         });
         for (index, assignment) in self.assignments.iter().enumerate() {
             add_column(
@@ -105,6 +113,6 @@ impl GradeBook {
                 });
             }
         }
-        lines.join("\r\n") + "\r\n"
+        write_csv(&rows)
     }
 }

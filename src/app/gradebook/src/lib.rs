@@ -13,8 +13,8 @@ mod stored;
 mod tests;
 mod verdict;
 
+pub use self::csv::{format_time, write_csv};
 pub use answer_key::AnswerKey;
-pub use csv::{format_time, quote};
 pub use entry::{Assignment, Count, Entry, sheet_title};
 pub use roster::{NameWarning, student_key};
 pub use stored::{Input, StoredBook};

@@ -62,9 +62,9 @@ fn csv_has_one_row_per_student_with_the_best_submission() {
             "\u{feff}\"Name\",\"Keys (out of 4)\",\"Leases (out of 4)\",\"Total (out of 8)\",\
              \"Keys: right answers\",\"Keys: submissions\",\"Keys: same attempt as\",\
              \"Leases: right answers\",\"Leases: submissions\",\"Leases: hints\",\"Leases: handed in (UTC)\"",
-            r#""'=Ada",0,,0,0,1,"Bob",,,,"#,
-            r#""Bob",3,2,5,3,1,"'=Ada",2,1,,"#,
-            r#""王小明",,4,4,,,,4,2,2,2027-01-01 14:45"#,
+            r#""'=Ada",0,"",0,0,1,"Bob","","","","""#,
+            r#""Bob",3,2,5,3,1,"'=Ada",2,1,"","""#,
+            r#""王小明","",4,4,"","","",4,2,2,"2027-01-01 14:45""#,
             "",
         ]
     );
@@ -89,11 +89,15 @@ fn text_is_quoted_and_formulas_are_escaped() {
         ("Ada", "\"Ada\""),
         ("a \"b\",\nc", "\"a \"\"b\"\",\nc\""),
         ("=HYPERLINK(\"x\")", "\"'=HYPERLINK(\"\"x\"\")\""),
+        ("-1", "\"'-1\""),
         ("@x", "\"'@x\""),
         (" =1", "\"' =1\""),
         ("＝1", "\"'＝1\""),
     ] {
-        assert_eq!(quote(text), cell);
+        assert_eq!(
+            write_csv(&[vec![text.to_owned()]]),
+            format!("\u{feff}{cell}\r\n")
+        );
     }
 }
 

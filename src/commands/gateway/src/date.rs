@@ -1,56 +1,21 @@
 //! Formats dates for HTTP headers. This module must not read a clock.
 
-use units::Micros;
+use units::{Micros, date::date_from_days};
 
 const WEEKDAYS_FROM_EPOCH: [&str; 7] = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
-const MONTHS: [(&str, u64); 12] = [
-    ("Jan", 31),
-    ("Feb", 28),
-    ("Mar", 31),
-    ("Apr", 30),
-    ("May", 31),
-    ("Jun", 30),
-    ("Jul", 31),
-    ("Aug", 31),
-    ("Sep", 30),
-    ("Oct", 31),
-    ("Nov", 30),
-    ("Dec", 31),
+const MONTHS: [&str; 12] = [
+    "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
 ];
-
-const fn leap_days_in_year(year: u64) -> u64 {
-    (year.is_multiple_of(4) && !year.is_multiple_of(100) || year.is_multiple_of(400)) as u64
-}
 
 /// Formats a Unix time as an HTTP date, such as `Fri, 18 Dec 2026 15:42:02 GMT`.
 pub(crate) fn format_http_date(unix: Micros) -> String {
     let seconds = unix.as_secs();
-    let (mut days, time_of_day) = (seconds / 86_400, seconds % 86_400);
+    let (days, time_of_day) = (seconds / 86_400, seconds % 86_400);
     let weekday = WEEKDAYS_FROM_EPOCH[(days % 7) as usize];
-    let mut year = 1970;
-    while days >= 365 + leap_days_in_year(year) {
-        days -= 365 + leap_days_in_year(year);
-        year += 1;
-    }
-    let mut month = "Jan";
-    for (name, length) in MONTHS {
-        month = name;
-        let length = length
-            + if name == "Feb" {
-                leap_days_in_year(year)
-            } else {
-                0
-            };
-        if days < length {
-            break;
-        }
-        days -= length;
-    }
+    let (year, month, day) = date_from_days(days.cast_signed());
+    let month = MONTHS[month as usize - 1];
     let (hour, minute, second) = (time_of_day / 3_600, time_of_day / 60 % 60, time_of_day % 60);
-    format!(
-        "{weekday}, {:02} {month} {year} {hour:02}:{minute:02}:{second:02} GMT",
-        days + 1
-    )
+    format!("{weekday}, {day:02} {month} {year} {hour:02}:{minute:02}:{second:02} GMT")
 }
 
 #[cfg(test)]

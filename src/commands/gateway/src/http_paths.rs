@@ -1,6 +1,8 @@
 //! Routes the HTTP endpoints that share a member's port with the JSON gateway, and handles URL
 //! paths as Go's HTTP server does. This module must not depend on JSON.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+
 use super::{RoutedRequest, health::Checkup, probes::Probe, quirks::Quirks, reply::Reply};
 
 /// Routes a request whose path is outside `/v3/`, such as `/version` or `/health`.
@@ -49,34 +51,28 @@ pub(super) fn escaped_path(raw_path: &str, path: &str) -> String {
 
 /// Decodes percent escapes. Returns `None` if a `%` is not followed by two hex digits.
 pub(super) fn percent_decode(path: &str) -> Option<String> {
-    let mut bytes = Vec::with_capacity(path.len());
-    let mut rest = path.as_bytes();
-    while let Some((&byte, after)) = rest.split_first() {
-        rest = after;
-        if byte == b'%' {
-            let digits = std::str::from_utf8(after.get(..2)?).ok()?;
-            let digits = Some(digits)
-                .filter(|digits| digits.bytes().all(|byte| byte.is_ascii_hexdigit()))?;
-            bytes.push(u8::from_str_radix(digits, 16).ok()?);
-            rest = &after[2..];
-        } else {
-            bytes.push(byte);
-        }
-    }
-    Some(String::from_utf8_lossy(&bytes).into_owned())
+    let is_escape = |rest: &str| rest.bytes().take_while(u8::is_ascii_hexdigit).count() >= 2;
+    let is_valid = path.split('%').skip(1).all(is_escape);
+    is_valid.then(|| percent_decode_str(path).decode_utf8_lossy().into_owned())
 }
 
 /// Percent-encodes a path as Go does when it builds a URL.
 pub(super) fn percent_encode(path: &str) -> String {
-    let mut out = String::new();
-    for byte in path.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-_.~$&+,/:;=@".contains(&byte) {
-            out.push(char::from(byte));
-        } else {
-            out.push_str(&format!("%{byte:02X}"));
-        }
-    }
-    out
+    const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+        .remove(b'-')
+        .remove(b'_')
+        .remove(b'.')
+        .remove(b'~')
+        .remove(b'$')
+        .remove(b'&')
+        .remove(b'+')
+        .remove(b',')
+        .remove(b'/')
+        .remove(b':')
+        .remove(b';')
+        .remove(b'=')
+        .remove(b'@');
+    utf8_percent_encode(path, ESCAPED).collect()
 }
 
 /// Removes empty segments from a path and resolves `.` and `..`. A trailing slash is kept.

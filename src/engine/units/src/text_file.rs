@@ -10,60 +10,29 @@ sentences! {
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum NoText;
 
-    /// The file appears to use a double-byte encoding such as GB18030.
-    Chinese
-        "this file appears to use GB18030 (GBK) or another legacy encoding: save it as UTF-8",
-        "这个文件可能使用了 GB18030（GBK）或其他旧编码：请另存为 UTF-8";
-    /// The file appears to use a single-byte encoding such as Latin-1.
-    Latin
-        "this file appears to use Latin-1 (Windows-1252) or another legacy encoding: save it as \
-         UTF-8",
-        "这个文件可能使用了 Latin-1（Windows-1252）或其他旧编码：请另存为 UTF-8";
-    Broken(line: usize)
-        "line {line} contains invalid UTF-8: fix the line and save the file as UTF-8",
-        "第 {line} 行包含无效的 UTF-8 字节：请修正这一行，再保存为 UTF-8";
-    /// The file is binary, such as a word processor document, an image or an archive.
-    Binary
-        "this is not a plain text file: if it comes from a word processor, save it as plain text \
-         (UTF-8)",
-        "这不是纯文本文件：如果来自文字处理软件，请另存为 UTF-8 纯文本";
+    /// The file is binary, is damaged or uses another encoding.
+    UnknownEncoding
+        "this is not text in UTF-8, or in UTF-16 with a BOM: save it as plain text with the \
+         encoding UTF-8",
+        "这不是 UTF-8 文本，也不是带 BOM 的 UTF-16 文本：请另存为 UTF-8 编码的纯文本";
 }
 
 impl std::error::Error for NoText {}
 
-/// Decodes a UTF-8 or UTF-16 file, removes any byte order mark and converts all line endings to
-/// `\n`.
+/// Decodes a file in UTF-8, or in UTF-16 with a byte order mark. Removes the mark and converts all
+/// line endings to `\n`.
 ///
 /// # Errors
-/// Fails if the file is binary, uses another encoding or contains invalid UTF-8.
+/// Fails if the bytes are invalid in that encoding, or if the text contains a NUL.
 pub fn decode_text_file(bytes: &[u8]) -> Result<String, NoText> {
-    match bytes {
-        [0xff, 0xfe, rest @ ..] => decode_utf16_text(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => decode_utf16_text(rest, u16::from_be_bytes),
-        // UTF-16 without a BOM is recognizable by the zero bytes in its spaces and line endings.
-        _ if bytes.contains(&0) => {
-            // Valid UTF-8 with this few zero bytes isn't UTF-16. It just contains stray NULs.
-            let nul_count = bytes.iter().filter(|byte| **byte == 0).count();
-            if str::from_utf8(bytes).is_ok() && nul_count * 4 < bytes.len() {
-                return Err(NoText::Binary);
-            }
-            let (pairs, _) = bytes.as_chunks::<2>();
-            let little = pairs
-                .iter()
-                .filter(|pair| pair[1] == 0 && pair[0].is_ascii());
-            let big = pairs
-                .iter()
-                .filter(|pair| pair[0] == 0 && pair[1].is_ascii());
-            match little.count() >= big.count() {
-                true => decode_utf16_text(bytes, u16::from_le_bytes),
-                false => decode_utf16_text(bytes, u16::from_be_bytes),
-            }
-        }
-        _ => match str::from_utf8(bytes) {
-            Ok(text) => Ok(normalize_text(text)),
-            Err(_) => Err(guess_why_not_utf8(bytes)),
-        },
-    }
+    // `encoding_rs` would add 110 kB of tables for legacy encodings to the app's first download.
+    let text = match bytes {
+        [0xff, 0xfe, ..] => String::from_utf16le(bytes).ok().map(Cow::Owned),
+        [0xfe, 0xff, ..] => String::from_utf16be(bytes).ok().map(Cow::Owned),
+        _ => str::from_utf8(bytes).ok().map(Cow::Borrowed),
+    };
+    let text = text.filter(|text| !text.contains('\0'));
+    Ok(normalize_text(&text.ok_or(NoText::UnknownEncoding)?))
 }
 
 /// Removes a leading byte order mark and converts all line endings to `\n`.
@@ -91,49 +60,6 @@ pub fn strip_ansi_escapes(text: &str) -> Cow<'_, str> {
     });
     let plain: Vec<String> = plain.collect();
     Cow::Owned(format!("{first}{}", plain.concat()))
-}
-
-fn decode_utf16_text(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, NoText> {
-    let (pairs, []) = bytes.as_chunks::<2>() else {
-        return Err(NoText::Binary);
-    };
-    let units = pairs.iter().map(|pair| unit(*pair));
-    let text: Result<String, _> = char::decode_utf16(units).collect();
-    let text = text.ok().filter(|text| !text.contains('\0'));
-    Ok(normalize_text(&text.ok_or(NoText::Binary)?))
-}
-
-/// Guesses why `bytes` is not valid UTF-8: binary data, a damaged line, or a legacy encoding.
-fn guess_why_not_utf8(bytes: &[u8]) -> NoText {
-    if bytes.iter().any(|byte| *byte < b'\t') {
-        return NoText::Binary;
-    }
-    let (mut valid_count, mut invalid_count, mut line) = (0, 0, 1);
-    for chunk in bytes.utf8_chunks() {
-        valid_count += chunk.valid().chars().filter(|ch| !ch.is_ascii()).count();
-        if invalid_count == 0 {
-            line += chunk.valid().matches('\n').count();
-        }
-        invalid_count += usize::from(!chunk.invalid().is_empty());
-    }
-    if valid_count > invalid_count {
-        return NoText::Broken(line);
-    }
-    let (mut pairs, mut others, mut rest) = (0, 0, bytes);
-    while let Some(at) = rest.iter().position(|byte| !byte.is_ascii()) {
-        match rest[at..] {
-            // The GB2312 rows of common characters. Windows-1251's lowercase Cyrillic letters have
-            // higher values.
-            [0xa1..=0xd7, 0xa1..=0xfe, ..] => pairs += 1,
-            _ => others += 1,
-        }
-        rest = rest.get(at + 2..).unwrap_or_default();
-    }
-    if pairs > others {
-        NoText::Chinese
-    } else {
-        NoText::Latin
-    }
 }
 
 /// Returns `text` for use in an error message: its first 80 characters, and `…` if there are more.
@@ -166,40 +92,31 @@ mod tests {
             with_bom(b"\xef\xbb\xbf", windows.as_bytes()),
             with_bom(b"\xff\xfe", &encode_utf16_bytes(&windows, u16::to_le_bytes)),
             with_bom(b"\xfe\xff", &encode_utf16_bytes(CLEAN, u16::to_be_bytes)),
-            encode_utf16_bytes(CLEAN, u16::to_le_bytes),
-            encode_utf16_bytes(CLEAN, u16::to_be_bytes),
         ] {
             assert_eq!(decode_text_file(&saved).as_deref(), Ok(CLEAN), "{saved:?}");
-        }
-        // This text has no Latin letters, and the low byte of `一` (U+4E00) is zero.
-        let chinese = "# 一课\n";
-        for order in [u16::to_le_bytes, u16::to_be_bytes] {
-            assert_eq!(
-                decode_text_file(&encode_utf16_bytes(chinese, order)).as_deref(),
-                Ok(chinese)
-            );
         }
     }
 
     #[test]
-    fn unsupported_encodings_and_binary_files_are_identified_in_the_error() {
-        for (bytes, expected) in [
-            // "一课，你好" in GBK, "für Élise" in Latin-1 and "Привет" in Windows-1251.
-            (
-                &b"say \xd2\xbb\xbf\xce\xa3\xac\xc4\xe3\xba\xc3"[..],
-                NoText::Chinese,
-            ),
-            (b"say f\xfcr \xc9lise", NoText::Latin),
-            (b"say \xcf\xf0\xe8\xe2\xe5\xf2", NoText::Latin),
-            (b"title a lesson\0\n", NoText::Binary),
-            (b"\xff\xfea", NoText::Binary),
-            (b"\xff\xfe\x00\xd8", NoText::Binary),
-            (b"\x89PNG\r\n\x1a\n\0\0\0\x0dIHDR", NoText::Binary),
+    fn other_encodings_and_binary_files_are_rejected() {
+        for bytes in [
+            // "一课，你好" in GBK, and "für Élise" in Latin-1.
+            &b"say \xd2\xbb\xbf\xce\xa3\xac\xc4\xe3\xba\xc3"[..],
+            b"say f\xfcr \xc9lise",
+            // UTF-16 without a BOM, with half a code unit, and with an unpaired surrogate.
+            b"a\0\n\0",
+            b"\xff\xfea",
+            b"\xff\xfe\x00\xd8",
+            // UTF-32.
+            b"\xff\xfe\0\0a\0\0\0",
+            b"\x89PNG\r\n\x1a\n\0\0\0\x0dIHDR",
         ] {
-            assert_eq!(decode_text_file(bytes), Err(expected), "{bytes:?}");
+            assert_eq!(
+                decode_text_file(bytes),
+                Err(NoText::UnknownEncoding),
+                "{bytes:?}"
+            );
         }
-        let broken = [CLEAN.as_bytes(), b"say \xff\n"].concat();
-        assert_eq!(decode_text_file(&broken), Err(NoText::Broken(5)));
         assert_eq!(decode_text_file(b""), Ok(String::new()));
     }
 

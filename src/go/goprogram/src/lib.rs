@@ -36,7 +36,7 @@ pub use gomachine::{
     Breakpoint, DebugSnapshot, ExecutionBatch, GoroutineSnapshot, HostRequest, Machine,
     VariableSnapshot,
 };
-pub use home::{export_files, export_zip};
+pub use home::export_files;
 pub use local::{compile_errors, create_machine, start_in_process};
 pub use samples::{LESSON_PROGRAMS, SAMPLES, built_in_programs, translate_sample_to_chinese};
 pub use shell_line::complete_program;
@@ -124,15 +124,9 @@ pub fn usage_error() -> Failure {
 /// Returns `bytes` as text.
 ///
 /// # Errors
-/// Names the encoding that `bytes` seem to have instead of UTF-8.
-pub fn require_utf8(bytes: &[u8]) -> Result<&str, String> {
-    str::from_utf8(bytes).map_err(|_| {
-        let has_utf16_bom = matches!(bytes, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
-        match units::decode_text_file(bytes) {
-            Err(error) if !has_utf16_bom => error.to_string(),
-            _ => "this file uses UTF-16: save it as UTF-8".to_owned(),
-        }
-    })
+/// Fails unless they are UTF-8, the only encoding that Go reads.
+pub fn require_utf8(bytes: &[u8]) -> Result<&str, &'static str> {
+    str::from_utf8(bytes).map_err(|_| "this is not text in UTF-8: save it with the encoding UTF-8")
 }
 
 /// Compiles and starts the program for `go run FILE.go ARGS…`.

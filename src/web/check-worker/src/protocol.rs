@@ -1,5 +1,6 @@
-//! The text protocol between the web app and the worker: requests, and the messages sent in reply.
+//! The protocol between the web app and the worker: requests, and the messages sent in reply.
 
+use serde::{Deserialize, Serialize};
 use session::{
     homework::Grade,
     sheet::{Attempt, Outcome, Sheet},
@@ -7,7 +8,7 @@ use session::{
 use units::Micros;
 
 /// A request from the web app to the worker.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum WorkerRequest {
     /// Searches random simulations for one that violates an invariant.
     Search {
@@ -44,7 +45,7 @@ pub enum WorkerRequest {
 }
 
 /// A message from the worker to the web app.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum WorkerMessage {
     /// The worker has started and accepts requests.
     Ready,
@@ -57,6 +58,7 @@ pub enum WorkerMessage {
     /// The session violated no invariant.
     Passed {
         /// The virtual time up to which the session was checked.
+        #[serde(with = "MicrosDef")]
         time: Micros,
         /// The number of events that were checked.
         events: u64,
@@ -75,7 +77,7 @@ pub enum WorkerMessage {
     /// For a valid lesson, the messages are its warnings, one per line.
     LessonPreview(u64, [String; 2], Vec<String>),
     /// The grade of homework, or the error in English and Chinese.
-    Graded(Result<Box<Grade>, [String; 2]>),
+    Graded(#[serde(with = "grade_text")] Result<Box<Grade>, [String; 2]>),
     /// The results of a lab assignment's experiment.
     Measured(Outcome),
     /// The request was invalid or couldn't be completed. The string is the reason, and may be
@@ -84,7 +86,7 @@ pub enum WorkerMessage {
 }
 
 /// The progress of a running job.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Progress {
     /// The number of seeds searched without a violation, or the number of completed runs of an
     /// experiment.
@@ -97,7 +99,7 @@ pub struct Progress {
 }
 
 /// A simulation run that violates an invariant, as found by a search.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Counterexample {
     /// The seed of the simulation.
     pub seed: u64,
@@ -115,256 +117,61 @@ pub struct Counterexample {
 }
 
 /// An invariant that a session violated, and the virtual time of the violation.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InvariantViolation {
+    #[serde(with = "MicrosDef")]
     pub time: Micros,
     /// The name of the violated invariant.
     pub invariant: String,
 }
 
-/// Splits a message into the whitespace-separated tokens of its first line and the body after that
-/// line.
-struct MessageParser<'a> {
-    tokens: std::str::SplitWhitespace<'a>,
-    body: &'a str,
-}
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Micros")]
+struct MicrosDef(u64);
 
-impl<'a> MessageParser<'a> {
-    fn new(text: &'a str) -> Self {
-        let (line, body) = text.split_once('\n').unwrap_or((text, ""));
-        let tokens = line.split_whitespace();
-        Self { tokens, body }
+/// A grade travels in the form that homework files have, so that it equals a recorded grade.
+mod grade_text {
+    use serde::{Deserialize as _, Deserializer, Serialize as _, Serializer, de::Error as _};
+
+    use super::Grade;
+
+    type Graded = Result<Box<Grade>, [String; 2]>;
+
+    pub(super) fn serialize<S: Serializer>(graded: &Graded, output: S) -> Result<S::Ok, S::Error> {
+        graded.as_ref().map(ToString::to_string).serialize(output)
     }
 
-    fn next_token(&mut self) -> Option<String> {
-        self.tokens.next().map(str::to_owned)
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(input: D) -> Result<Graded, D::Error> {
+        Ok(match Result::<String, _>::deserialize(input)? {
+            Ok(text) => Ok(Grade::parse(&text)
+                .ok_or_else(|| D::Error::custom("invalid grade"))?
+                .into()),
+            Err(messages) => Err(messages),
+        })
     }
-
-    fn next_number(&mut self) -> Option<u64> {
-        self.tokens.next()?.parse().ok()
-    }
-
-    /// Returns the next of the texts that `encode_texts` wrote.
-    fn next_text(&mut self) -> Option<String> {
-        let length = usize::try_from(self.next_number()?).ok()?;
-        let (text, rest) = self.body.split_at_checked(length)?;
-        self.body = rest;
-        Some(text.to_owned())
-    }
-}
-
-/// Encodes a keyword and several texts. The first line lists the texts' lengths.
-fn encode_texts(keyword: &str, texts: &[&str]) -> String {
-    let lengths: String = texts
-        .iter()
-        .map(|text| format!(" {}", text.len()))
-        .collect();
-    format!("{keyword}{lengths}\n{}", texts.concat())
-}
-
-/// Maps each byte to the char with the same code point, because the app and the worker exchange
-/// only strings.
-fn bytes_to_latin1(bytes: &[u8]) -> String {
-    bytes.iter().copied().map(char::from).collect()
-}
-
-fn latin1_to_bytes(text: &str) -> Option<Vec<u8>> {
-    let bytes = text.chars().map(|ch| ch.try_into().ok());
-    bytes.collect()
 }
 
 impl WorkerRequest {
-    /// Encodes the request as a text message.
-    pub fn encode(&self) -> String {
-        match self {
-            Self::Search {
-                first_seed: first,
-                members,
-                disabled_rule: rule,
-                faults,
-            } => format!("search {first} {members} {faults} {rule}"),
-            Self::Check(script) => format!("judge\n{script}"),
-            Self::DrawQrCode(link) => format!("draw\n{link}"),
-            Self::ValidateLesson(text, database) => {
-                format!("prove {}\n{text}{}", text.len(), bytes_to_latin1(database))
-            }
-            Self::PreviewLesson(text, database) => {
-                encode_texts("preview", &[text, &bytes_to_latin1(database)])
-            }
-            Self::GradeHomework {
-                submission,
-                lesson,
-                database,
-            } => encode_texts("grade", &[submission, lesson, &bytes_to_latin1(database)]),
-            Self::Measure(sheet, student, attempt) => {
-                let Attempt { script, database } = attempt;
-                let bytes = bytes_to_latin1(database.as_deref().unwrap_or_default());
-                let (sheet, length) = (sheet.name(), script.len());
-                format!("measure {sheet} {length}\n{student}\n{script}{bytes}")
-            }
-            Self::Continue => "on".to_owned(),
-        }
+    pub fn encode(&self) -> Vec<u8> {
+        postcard::to_vec(self).unwrap_or_default()
     }
 
-    /// Parses a request from a text message. Returns `None` if it is malformed.
+    /// Returns `None` if the request is malformed.
     #[must_use]
-    pub fn decode(text: &str) -> Option<Self> {
-        let mut parser = MessageParser::new(text);
-        Some(match parser.next_token()?.as_str() {
-            "search" => Self::Search {
-                first_seed: parser.next_number()?,
-                members: u32::try_from(parser.next_number()?).ok()?,
-                faults: parser.next_token()?,
-                disabled_rule: parser.next_token().unwrap_or_default(),
-            },
-            "judge" => Self::Check(parser.body.to_owned()),
-            "draw" => Self::DrawQrCode(parser.body.to_owned()),
-            "prove" => {
-                let length = usize::try_from(parser.next_number()?).ok()?;
-                let (text, database) = parser.body.split_at_checked(length)?;
-                Self::ValidateLesson(text.to_owned(), latin1_to_bytes(database)?)
-            }
-            "preview" => {
-                Self::PreviewLesson(parser.next_text()?, latin1_to_bytes(&parser.next_text()?)?)
-            }
-            "grade" => Self::GradeHomework {
-                submission: parser.next_text()?,
-                lesson: parser.next_text()?,
-                database: latin1_to_bytes(&parser.next_text()?)?,
-            },
-            "measure" => {
-                let sheet = Sheet::from_name(&parser.next_token()?)?;
-                let length = usize::try_from(parser.next_number()?).ok()?;
-                let (student, rest) = parser.body.split_once('\n')?;
-                let (script, encoded) = rest.split_at_checked(length)?;
-                let database = latin1_to_bytes(encoded).filter(|bytes| !bytes.is_empty());
-                let database = database.map(Into::into);
-                let script = script.to_owned();
-                Self::Measure(sheet, student.to_owned(), Attempt { script, database })
-            }
-            "on" => Self::Continue,
-            _ => return None,
-        })
+    pub fn decode(bytes: &[u8]) -> Option<Self> {
+        postcard::from_bytes(bytes).ok()
     }
 }
 
 impl WorkerMessage {
-    /// Encodes the message as text.
-    pub fn encode(&self) -> String {
-        let progress = |keyword: &str, progress: &Progress| {
-            let Progress {
-                seeds,
-                events,
-                remaining_actions: left,
-            } = progress;
-            let left = left.map_or_else(|| "-".to_owned(), |left| left.to_string());
-            format!("{keyword} {seeds} {events} {left}")
-        };
-        match self {
-            Self::Ready => "ready".to_owned(),
-            Self::InProgress(current) => progress("at", current),
-            Self::NotFound(current) => progress("nothing", current),
-            Self::Found(Counterexample {
-                seed,
-                lines,
-                invariant: property,
-                english,
-                chinese,
-                script,
-            }) => format!("found {seed} {lines} {property}\n{english}\n{chinese}\n{script}"),
-            Self::Passed { time, events } => format!("kept {} {events}", time.0),
-            Self::Violated(InvariantViolation {
-                time,
-                invariant: property,
-            }) => format!("broken {} {property}", time.0),
-            Self::TooLong => "long".to_owned(),
-            Self::QrCode(side, path) => format!("drawn {side}\n{path}"),
-            Self::LessonValidated(line, [english, chinese]) => {
-                format!("proven {line}\n{english}\n{chinese}")
-            }
-            Self::LessonPreview(line, messages, transcripts) => {
-                let texts: Vec<&str> = messages
-                    .iter()
-                    .chain(transcripts)
-                    .map(String::as_str)
-                    .collect();
-                encode_texts(&format!("preview {line}"), &texts)
-            }
-            Self::Graded(Ok(grade)) => encode_texts("graded", &[&grade.to_string()]),
-            Self::Graded(Err([english, chinese])) => encode_texts("ungraded", &[english, chinese]),
-            Self::Measured(Outcome { measured, hash }) => {
-                let line = |run: &Vec<u64>| run.iter().map(|number| format!(" {number}")).collect();
-                let lines: Vec<String> = measured.iter().map(line).collect();
-                format!("measured {hash}\n{}", lines.join("\n"))
-            }
-            Self::Failed(reason) => format!("failed\n{reason}"),
-        }
+    pub fn encode(&self) -> Vec<u8> {
+        postcard::to_vec(self).unwrap_or_default()
     }
 
-    /// Parses a message from text. Returns `None` if it is malformed.
+    /// Returns `None` if the message is malformed.
     #[must_use]
-    pub fn decode(text: &str) -> Option<Self> {
-        let mut parser = MessageParser::new(text);
-        let progress = |parser: &mut MessageParser<'_>| {
-            Some(Progress {
-                seeds: parser.next_number()?,
-                events: parser.next_number()?,
-                remaining_actions: parser.next_number(),
-            })
-        };
-        Some(match parser.next_token()?.as_str() {
-            "ready" => Self::Ready,
-            "at" => Self::InProgress(progress(&mut parser)?),
-            "nothing" => Self::NotFound(progress(&mut parser)?),
-            "found" => {
-                let (english, rest) = parser.body.split_once('\n')?;
-                let (chinese, script) = rest.split_once('\n')?;
-                Self::Found(Counterexample {
-                    seed: parser.next_number()?,
-                    lines: parser.next_number()?,
-                    invariant: parser.next_token()?,
-                    english: english.to_owned(),
-                    chinese: chinese.to_owned(),
-                    script: script.to_owned(),
-                })
-            }
-            "kept" => Self::Passed {
-                time: Micros(parser.next_number()?),
-                events: parser.next_number()?,
-            },
-            "broken" => Self::Violated(InvariantViolation {
-                time: Micros(parser.next_number()?),
-                invariant: parser.next_token()?,
-            }),
-            "long" => Self::TooLong,
-            "drawn" => Self::QrCode(parser.next_number()?, parser.body.to_owned()),
-            "proven" => {
-                let (english, chinese) = parser.body.split_once('\n')?;
-                let reports = [english, chinese].map(str::to_owned);
-                Self::LessonValidated(parser.next_number()?, reports)
-            }
-            "preview" => Self::LessonPreview(
-                parser.next_number()?,
-                [parser.next_text()?, parser.next_text()?],
-                std::iter::from_fn(|| parser.next_text()).collect(),
-            ),
-            "graded" => Self::Graded(Ok(Grade::parse(&parser.next_text()?)?.into())),
-            "ungraded" => Self::Graded(Err([parser.next_text()?, parser.next_text()?])),
-            "measured" => {
-                let numbers = |line: &str| {
-                    line.split_whitespace()
-                        .map(|token| token.parse().ok())
-                        .collect()
-                };
-                let measured: Option<Vec<Vec<u64>>> = parser.body.lines().map(numbers).collect();
-                Self::Measured(Outcome {
-                    measured: measured?,
-                    hash: parser.next_number()?,
-                })
-            }
-            "failed" => Self::Failed(parser.body.to_owned()),
-            _ => return None,
-        })
+    pub fn decode(bytes: &[u8]) -> Option<Self> {
+        postcard::from_bytes(bytes).ok()
     }
 }
 
@@ -374,7 +181,7 @@ mod tests {
     use session::task::TaskKind;
 
     #[test]
-    fn worker_requests_round_trip_through_text() {
+    fn worker_requests_round_trip() {
         let search = |rule: &str, faults: &str| WorkerRequest::Search {
             first_seed: 7,
             members: 5,
@@ -406,12 +213,12 @@ mod tests {
         ] {
             assert_eq!(WorkerRequest::decode(&request.encode()), Some(request));
         }
-        assert_eq!(WorkerRequest::decode("dance"), None);
-        assert_eq!(WorkerRequest::decode(""), None);
+        assert_eq!(WorkerRequest::decode(b"dance"), None);
+        assert_eq!(WorkerRequest::decode(b""), None);
     }
 
     #[test]
-    fn worker_messages_round_trip_through_text() {
+    fn worker_messages_round_trip() {
         let (seeds, events, left) = (3, 1_000, Some(12));
         let progress = Progress {
             seeds,
@@ -460,6 +267,6 @@ mod tests {
         ] {
             assert_eq!(WorkerMessage::decode(&message.encode()), Some(message));
         }
-        assert_eq!(WorkerMessage::decode("found 1"), None);
+        assert_eq!(WorkerMessage::decode(b"found 1"), None);
     }
 }

@@ -3,7 +3,7 @@
 
 use std::cell::RefCell;
 
-use js_sys::{Date, Function, Reflect};
+use js_sys::{Date, Function, Reflect, Uint8Array};
 use qrcodegen::{QrCode, QrCodeEcc};
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 
@@ -43,8 +43,8 @@ pub fn serve() {
     let job = RefCell::new(Job::Idle);
     let on_message: Closure<dyn Fn(JsValue)> = Closure::new(move |event: JsValue| {
         let data = Reflect::get(&event, &"data".into()).ok();
-        let request = data.and_then(|data| data.as_string());
-        if let Some(request) = request.as_deref().and_then(WorkerRequest::decode) {
+        let request = data.and_then(|data| data.dyn_into::<Uint8Array>().ok());
+        if let Some(request) = request.and_then(|bytes| WorkerRequest::decode(&bytes.to_vec())) {
             post_message(&work_for_one_time_slice(&mut job.borrow_mut(), request));
         }
     });
@@ -61,7 +61,7 @@ fn post_message(message: &WorkerMessage) {
     let post = Reflect::get(&js_sys::global(), &"postMessage".into()).ok();
     if let Some(post) = post.and_then(|post| post.dyn_into::<Function>().ok()) {
         // If posting fails, there is nobody left to report to.
-        drop(post.call1(&js_sys::global(), &message.encode().into()));
+        drop(post.call1(&js_sys::global(), &Uint8Array::from(&message.encode()[..])));
     }
 }
 

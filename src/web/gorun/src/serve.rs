@@ -128,7 +128,13 @@ fn handle_editor_request(request: &GoRequest) -> Option<GoResponse> {
         What::Home => {
             let (note, texts) = request.texts.split_first()?;
             let members = texts.split_last().map_or(&[][..], |texts| texts.1);
-            goprogram::export_zip(request.release(), text, members, note)
+            write_zip(&goprogram::export_files(
+                request.release(),
+                text,
+                members,
+                note,
+            ))
+            .ok()?
         }
         _ => Vec::new(),
     };
@@ -158,4 +164,15 @@ pub fn serve() {
         &GLOBAL_FUNCTION_NAME.into(),
         &handler.into_js_value(),
     );
+}
+
+/// Builds an archive from pairs of a file name and its contents. The files are small, so they are not compressed.
+fn write_zip(files: &[(&str, String)]) -> zip::result::ZipResult<Vec<u8>> {
+    use std::io::{Cursor, Write as _};
+    let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, text) in files {
+        archive.start_file(name, zip::write::SimpleFileOptions::default())?;
+        archive.write_all(text.as_bytes())?;
+    }
+    Ok(archive.finish()?.into_inner())
 }

@@ -19,7 +19,7 @@ pub(super) const COUNT_MAX: u64 = 1_000;
 pub(super) const SECONDS_MAX: u64 = 4 * 3_600;
 
 /// A student's attempt at a challenge.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Attempt {
     /// The script of the student's session in the challenge's cluster, including the playhead
     /// position to evaluate.

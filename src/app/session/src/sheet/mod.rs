@@ -26,7 +26,7 @@ use crate::task::{Task, TaskKind};
 const ANY_SEED: &str = "any";
 
 /// A kind of lab sheet: one of the built-in experiments, or a challenge.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Sheet {
     /// Measures how long the cluster has no leader after the leader is killed.
     Leader,

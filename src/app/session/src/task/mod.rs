@@ -38,7 +38,7 @@ pub const SEED_COUNT: u64 = 10_000;
 const DATABASE_FILE: &str = "shop.db";
 
 /// The failure scenario of a challenge.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum TaskKind {
     /// On a control plane node, the user must save a snapshot and then restore an earlier one.
     Backup,

@@ -2,6 +2,15 @@
 //! parsing.
 
 use ctl::print::json::base64;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_encode};
+
+/// The bytes that form data escapes. A space becomes `+` instead.
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'-')
+    .remove(b'.')
+    .remove(b'_')
+    .remove(b'~')
+    .remove(b' ');
 
 /// Returns the `Authorization` header value for HTTP basic authentication.
 pub(super) fn basic_auth(credentials: &[u8]) -> String {
@@ -13,20 +22,12 @@ pub(super) fn basic_auth(credentials: &[u8]) -> String {
 pub(super) fn url_encode(value: &[u8]) -> String {
     let name = value.iter().position(|byte| *byte == b'=');
     let (name, text) = value.split_at(name.map_or(0, |index| index + 1));
-    let mut out = match name {
-        b"=" => String::new(),
-        name => String::from_utf8_lossy(name).into_owned(),
+    let name = match name {
+        b"=" => "".into(),
+        name => String::from_utf8_lossy(name),
     };
-    for byte in text {
-        if byte.is_ascii_alphanumeric() || b"-._~".contains(byte) {
-            out.push(char::from(*byte));
-        } else if *byte == b' ' {
-            out.push('+');
-        } else {
-            out.push_str(&format!("%{byte:02X}"));
-        }
-    }
-    out
+    let text = percent_encode(text, ESCAPED).to_string().replace(' ', "+");
+    format!("{name}{text}")
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@ use base64::{
     alphabet::STANDARD as LETTERS,
     engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig, general_purpose::STANDARD},
 };
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::{
     indexing::{JqResult, describe_value},
@@ -52,13 +53,17 @@ pub(super) fn apply_format(format_name: &str, value: &Json) -> JqResult<String> 
             }
         }
         "uri" => {
-            let is_unreserved =
-                |byte: u8| byte.is_ascii_alphanumeric() || b"-_.!~*'()".contains(&byte);
-            let encode_byte = |byte: u8| match is_unreserved(byte) {
-                true => char::from(byte).to_string(),
-                false => format!("%{byte:02X}"),
-            };
-            raw.bytes().map(encode_byte).collect()
+            const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+                .remove(b'-')
+                .remove(b'_')
+                .remove(b'.')
+                .remove(b'!')
+                .remove(b'~')
+                .remove(b'*')
+                .remove(b'\'')
+                .remove(b'(')
+                .remove(b')');
+            utf8_percent_encode(&raw, ESCAPED).collect()
         }
         "html" => {
             let raw = raw.replace('&', "&amp;").replace('<', "&lt;");

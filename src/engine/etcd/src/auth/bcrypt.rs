@@ -2,6 +2,10 @@
 //! in bcrypt's own base64 (`golang.org/x/crypto/bcrypt`). This module must not depend on the auth
 //! store.
 
+use base64::{
+    Engine as _, alphabet,
+    engine::{GeneralPurpose, general_purpose::NO_PAD},
+};
 use blowfish::Blowfish;
 
 /// The bcrypt cost for new hashes, as the base-2 logarithm of the number of rounds. etcd uses 10,
@@ -11,7 +15,10 @@ const COST: u32 = 4;
 /// The highest bcrypt cost that is verified. A stored hash with a higher cost matches no password.
 const COST_MAX: u32 = 14;
 
-const ALPHABET: &[u8; 64] = b"./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+const BASE64: GeneralPurpose = GeneralPurpose::new(
+    &alphabet::BCRYPT,
+    NO_PAD.with_decode_allow_trailing_bits(true),
+);
 
 /// The fixed text that bcrypt encrypts to produce the hash.
 const MAGIC_PLAINTEXT: &[u8; 24] = b"OrpheanBeholderScryDoubt";
@@ -21,7 +28,8 @@ const ENCODED_SALT_LEN: usize = 22;
 
 /// Returns the bcrypt hash string for `password` and `salt`.
 pub(super) fn hash(password: &str, salt: [u8; 16]) -> String {
-    digest(password, &encode_base64(&salt), COST)
+    let (encoded_salt, hash) = (BASE64.encode(salt), digest(password, &salt, COST));
+    format!("$2a${COST:02}${encoded_salt}{hash}")
 }
 
 /// Returns whether `password` matches a stored bcrypt hash. A malformed hash matches nothing.
@@ -32,20 +40,24 @@ pub(super) fn verify(stored: &[u8], password: &str) -> bool {
     else {
         return false;
     };
-    let (Ok(cost), Some(salt)) = (cost.parse(), rest.get(..ENCODED_SALT_LEN)) else {
+    let (Ok(cost), Some((salt, hash))) = (cost.parse(), rest.split_at_checked(ENCODED_SALT_LEN))
+    else {
         return false;
     };
-    cost <= COST_MAX && digest(password, salt, cost).get(7..) == stored.get(7..)
+    cost <= COST_MAX
+        && BASE64
+            .decode(salt)
+            .is_ok_and(|salt| digest(password, &salt, cost) == hash)
 }
 
-fn digest(password: &str, salt: &str, cost: u32) -> String {
-    let bytes = decode_base64(salt);
+/// Returns the encoded hash, which follows the salt in a hash string.
+fn digest(password: &str, salt: &[u8], cost: u32) -> String {
     let key = [password.as_bytes(), b"\0"].concat();
     let mut cipher = Blowfish::bc_init_state();
-    cipher.salted_expand_key(&bytes, &key);
+    cipher.salted_expand_key(salt, &key);
     for _ in 0..1 << cost {
         cipher.bc_expand_key(&key);
-        cipher.bc_expand_key(&bytes);
+        cipher.bc_expand_key(salt);
     }
     let mut hash = Vec::with_capacity(MAGIC_PLAINTEXT.len());
     for block in MAGIC_PLAINTEXT.chunks(8) {
@@ -60,39 +72,7 @@ fn digest(password: &str, salt: &str, cost: u32) -> String {
     }
     // The original bcrypt dropped the last byte, and all implementations do the same for
     // compatibility.
-    let hash = encode_base64(&hash[..23]);
-    format!("$2a${cost:02}${salt}{hash}")
-}
-
-fn encode_base64(bytes: &[u8]) -> String {
-    let mut text = String::new();
-    for three in bytes.chunks(3) {
-        let word = (0..3).fold(0, |word, at| {
-            word << 8 | three.get(at).map_or(0, |byte| usize::from(*byte))
-        });
-        for index in 0..=three.len() {
-            text.push(char::from(ALPHABET[word >> (18 - 6 * index) & 63]));
-        }
-    }
-    text
-}
-
-/// Decodes bcrypt's base64, dropping any leftover bits. An invalid character is treated as zero.
-fn decode_base64(text: &str) -> Vec<u8> {
-    let value = |symbol| {
-        ALPHABET
-            .iter()
-            .position(|byte| *byte == symbol)
-            .unwrap_or(0)
-    };
-    let mut bytes = Vec::new();
-    for four in text.as_bytes().chunks(4) {
-        let word = (0..4).fold(0, |word, at| {
-            word << 6 | four.get(at).map_or(0, |symbol| value(*symbol))
-        });
-        bytes.extend((1..four.len()).map(|index| (word >> (24 - 8 * index)) as u8));
-    }
-    bytes
+    BASE64.encode(&hash[..23])
 }
 
 #[cfg(test)]

@@ -1,7 +1,5 @@
 //! Exports a program as a Go module that `go run .` can run against a real etcd.
 
-mod zip;
-
 use gocompiler::{format_source, import_paths, rewrite_for_real_etcd};
 use units::Release;
 
@@ -40,17 +38,6 @@ pub fn export_files(
     let files = [("main.go", text), ("go.mod", module), ("go.sum", sums)];
     let files = files.into_iter().filter(|(_, text)| !text.is_empty());
     files.collect()
-}
-
-/// Returns the files of `export_files` as a zip archive.
-#[must_use]
-pub fn export_zip(
-    release: Release,
-    text: &str,
-    members: &[String],
-    endpoint_comment: &str,
-) -> Vec<u8> {
-    zip::write_zip(&export_files(release, text, members, endpoint_comment))
 }
 
 /// Returns the contents of `go.mod` and `go.sum` for a program that imports `paths`.

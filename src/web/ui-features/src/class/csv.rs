@@ -1,12 +1,12 @@
-//! Exports the details as CSV, with one line for each input. Its columns and verdicts are released. Text
-//! is quoted, numbers are not, and units appear in the column headers.
+//! Exports the details as CSV, with one line for each input. Its columns and verdicts are released. Units
+//! appear in the column headers.
 
 use super::{
     report::{HomeworkLine, Report, SheetLine},
     row::{Row, Work},
 };
 use crate::{i18n::FeatureStrings as _, sheet::sheet_title};
-use gradebook::quote;
+use gradebook::write_csv;
 use session::sheet::{Outcome, median};
 use ui_base::i18n::Strings;
 
@@ -33,7 +33,12 @@ fn sheet_cells(line: &SheetLine<'_>, strings: &Strings) -> Cells {
 }
 
 fn student_id_cell(id: &str, strings: &Strings) -> Option<(String, String)> {
-    (!id.is_empty()).then(|| (strings.teaching().student_id_column.to_owned(), quote(id)))
+    (!id.is_empty()).then(|| {
+        (
+            strings.teaching().student_id_column.to_owned(),
+            id.to_owned(),
+        )
+    })
 }
 
 fn homework_cells(line: &HomeworkLine<'_>, all_strings: &Strings) -> Cells {
@@ -49,7 +54,7 @@ fn homework_cells(line: &HomeworkLine<'_>, all_strings: &Strings) -> Cells {
         .into();
     for (number, answer) in (1..).zip(line.answers(all_strings)) {
         let (header, (text, is_correct)) = ((strings.question)(number), answer.unwrap_or_default());
-        cells.push((header.clone(), quote(&text)));
+        cells.push((header.clone(), text));
         cells.push((
             format!("{header} {}", strings.correct),
             u8::from(is_correct).to_string(),
@@ -129,26 +134,19 @@ pub(super) fn to_csv(report: &Report<'_>, strings: &Strings) -> String {
         }
     }
     let join = |first: [&str; 3], middle: Vec<String>, last: [&str; 2]| {
-        let cells: Vec<String> = first
-            .map(quote)
-            .into_iter()
-            .chain(middle)
-            .chain(last.map(quote))
-            .collect();
-        cells.join(",") + "\r\n"
+        let (first, last) = (first.map(str::to_owned), last.map(str::to_owned));
+        [&first[..], &middle, &last].concat()
     };
     let [name, .., explanation] = strings.sheet().columns;
-    // Without a BOM, Excel reads the file in the system's legacy encoding.
-    let mut text = "\u{feff}".to_owned();
-    text += &join(
+    let mut rows = vec![join(
         [
             name,
             strings.teaching().assignment,
             strings.sheet().result_column,
         ],
-        headers.iter().map(|header| quote(header)).collect(),
+        headers.iter().map(|header| (*header).to_owned()).collect(),
         [explanation, strings.teaching().source],
-    );
+    )];
     for line in &lines {
         let cell = |header: &&str| {
             line.cells
@@ -157,13 +155,13 @@ pub(super) fn to_csv(report: &Report<'_>, strings: &Strings) -> String {
                 .map(|cell| cell.1.clone())
                 .unwrap_or_default()
         };
-        text += &join(
+        rows.push(join(
             [line.row.student(), &line.assignment, &line.result],
             headers.iter().map(cell).collect(),
             [line.explanation, &line.row.source(strings)],
-        );
+        ));
     }
-    text
+    write_csv(&rows)
 }
 
 #[cfg(test)]
@@ -225,10 +223,10 @@ mod tests {
                  \"Measured leaderless-ms\",\"Rerun leaderless-ms\",\
                  \"Predicted stale-reads\",\"Measured stale-reads\",\
                  \"Rerun stale-reads\",\"Explanation\",\"File or link\"",
-                r#""'=Ada","No leader","differs",100,1202,1451,,,,"'-1","a""#,
-                r#""Bob","Stale reads","matches",,,,3,5,5,"'-1","b""#,
-                r#""Bob","","duplicate of b",,,,,,,"","c""#,
-                r#""","","neither homework nor a lab sheet",,,,,,,"","'=d""#,
+                r#""'=Ada","No leader","differs",100,1202,1451,"","","","'-1","a""#,
+                r#""Bob","Stale reads","matches","","","",3,5,5,"'-1","b""#,
+                r#""Bob","","duplicate of b","","","","","","","","c""#,
+                r#""","","neither homework nor a lab sheet","","","","","","","","'=d""#,
                 "",
             ]
         );

@@ -11,13 +11,14 @@ use super::{
 };
 use crate::{i18n::FeatureStrings as _, persistence::database_copy};
 use article::ArticleChecker;
+use database::{FileKind, PartialFile};
 use ui_base::platform::file_upload;
 use ui_host::{
     host::{Host, Session, links},
     snapshot_viewer,
 };
 use ui_terminal::program;
-use units::{NoText, Release, decode_text_file, normalize_text, strip_ansi_escapes};
+use units::{Release, decode_text_file, normalize_text, strip_ansi_escapes};
 
 /// The size limit of a text file other than a session script.
 const MAX_TEXT_FILE_BYTES: usize = 16 << 20;
@@ -71,8 +72,8 @@ async fn read_start_as_text(file: &JsValue) -> String {
     start.trim_start_matches('\u{feff}').to_owned()
 }
 
-/// Opens a file that the user chose. Text is opened according to its content, and anything else
-/// is treated as a database.
+/// Opens a file that the user chose. Text is opened according to its content, and databases and
+/// archives go to the snapshot viewer.
 pub fn open_file(host: &Host, file: JsValue) {
     let host = host.clone();
     spawn_local(async move {
@@ -92,16 +93,28 @@ pub fn open_file(host: &Host, file: JsValue) {
             }
             return host.set_screen_error(Some((words().lesson().too_large)(limit >> 20)));
         };
-        match decode_text_file(&bytes) {
+        let text = decode_text_file(&bytes);
+        match text {
             Ok(text) if is_ascii_armored(&text) && !is_session_script(&text) => {
                 return open_binary_file(&host, file).await;
             }
             Ok(text) => open_text(&host, &name, &text),
-            Err(NoText::Binary) => return open_binary_file(&host, file).await,
-            Err(reason) => host.set_screen_error(Some(words().language.localize(&reason))),
+            Err(_) if is_for_snapshot_viewer(bytes) => return open_binary_file(&host, file).await,
+            Err(reason) => {
+                let reason = words().language.localize(&reason);
+                host.set_screen_error(Some(format!("{name}: {reason}")));
+            }
         }
         snapshot_viewer::close_snapshot_viewer();
     });
+}
+
+/// Whether the snapshot viewer recognizes the file, and can open it or explain what it is.
+fn is_for_snapshot_viewer(bytes: Vec<u8>) -> bool {
+    !matches!(
+        database::kind(&PartialFile::from_bytes(bytes.into())),
+        Ok(FileKind::Other)
+    )
 }
 
 /// Supplies a binary file to a saved or shared session that needs that file in order to open.

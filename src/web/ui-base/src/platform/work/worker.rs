@@ -2,7 +2,7 @@
 
 use std::{cell::RefCell, rc::Rc};
 
-use js_sys::{Array, Function, Object, Reflect};
+use js_sys::{Array, Function, Object, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use yew::Callback;
 
@@ -29,7 +29,7 @@ impl Worker {
         let options = Object::new();
         Reflect::set(&options, &"type".into(), &"module".into()).ok()?;
         let worker = Reflect::construct(&class, &Array::of2(&url, &options)).ok()?;
-        let closure = message_listener(worker.clone(), request.encode(), on_message);
+        let closure = message_listener(worker.clone(), request.clone(), on_message);
         let handler = closure.as_ref().unchecked_ref::<JsValue>();
         Reflect::set(&worker, &"onmessage".into(), handler).ok()?;
         Reflect::set(&worker, &"onerror".into(), handler).ok()?;
@@ -41,7 +41,7 @@ impl Worker {
 
     /// Sends the next request. Call this only after the previous one has finished.
     pub fn send(&self, request: &WorkerRequest) {
-        post_message(&self.worker, &request.encode().into());
+        post_message(&self.worker, request);
     }
 }
 
@@ -52,8 +52,12 @@ impl Drop for Worker {
     }
 }
 
-fn post_message(worker: &JsValue, message: &JsValue) -> Option<JsValue> {
-    browser::call_method(worker, "postMessage", message)
+fn post_message(worker: &JsValue, request: &WorkerRequest) -> Option<JsValue> {
+    browser::call_method(
+        worker,
+        "postMessage",
+        &Uint8Array::from(&request.encode()[..]),
+    )
 }
 
 /// Creates the handler for the worker's messages and errors. It sends the request once the worker
@@ -61,22 +65,22 @@ fn post_message(worker: &JsValue, message: &JsValue) -> Option<JsValue> {
 /// the app.
 fn message_listener(
     worker: JsValue,
-    request: String,
+    request: WorkerRequest,
     on_message: Callback<WorkerMessage>,
 ) -> Closure<dyn FnMut(JsValue)> {
     let request = Rc::new(RefCell::new(Some(request)));
     Closure::new(move |event: JsValue| {
         let data = Reflect::get(&event, &"data".into()).ok();
-        let text = data.and_then(|datum| datum.as_string());
-        let parsed = text.as_deref().and_then(WorkerMessage::decode);
+        let bytes = data.and_then(|data| data.dyn_into::<Uint8Array>().ok());
+        let parsed = bytes.and_then(|bytes| WorkerMessage::decode(&bytes.to_vec()));
         match parsed {
             Some(WorkerMessage::Ready) => {
                 if let Some(request) = request.borrow_mut().take() {
-                    post_message(&worker, &request.into());
+                    post_message(&worker, &request);
                 }
             }
             Some(WorkerMessage::InProgress(progress)) => {
-                post_message(&worker, &WorkerRequest::Continue.encode().into());
+                post_message(&worker, &WorkerRequest::Continue);
                 on_message.emit(WorkerMessage::InProgress(progress));
             }
             Some(message) => on_message.emit(message),
