@@ -110,19 +110,25 @@ fn validate(lesson: &Lesson) -> (String, Option<LessonError>) {
     }
 }
 
-/// Returns the output of every shell, up to the first error.
+/// Returns what every shell prints in each step, up to the first error. The first step includes the
+/// prelude.
 fn transcript(lesson: &Lesson) -> (String, Option<LessonError>) {
-    let (session, mistake) = match validator::play_main_solution(lesson) {
-        Ok(walked) => walked,
-        Err(mistake) => return (String::new(), Some(mistake)),
-    };
     let mut text = String::new();
-    for shell in session.shells() {
-        text.push_str(&format!("\n== {}\n", shell.name));
-        for line in session.shell_lines_from(&shell.name, 0) {
-            let time = line.time.as_ms();
-            text.push_str(&format!("{time:>8} {:?} {}\n", line.kind, line.text));
+    let result = validator::observe_main_solution(lesson, |index, before, after| {
+        let title = &lesson.steps[index].title.en;
+        text.push_str(&format!("\n# Step {}: {title}\n", index + 1));
+        for shell in after.shells() {
+            let shown = before.shell_lines_from(&shell.name, 0).pop();
+            let first = shown.filter(|_| index > 0).map_or(0, |line| line.id + 1);
+            let lines = after.shell_lines_from(&shell.name, first);
+            if !lines.is_empty() {
+                text.push_str(&format!("== {}\n", shell.name));
+            }
+            for line in lines {
+                let time = line.time.as_ms();
+                text.push_str(&format!("{time:>8} {:?} {}\n", line.kind, line.text));
+            }
         }
-    }
-    (text, mistake)
+    });
+    (text, result.err())
 }

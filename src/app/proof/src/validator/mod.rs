@@ -62,7 +62,7 @@ pub fn validate(lesson: &Lesson) -> Result<ValidationSummary, LessonError> {
         check_main_solution(lesson)?;
         if lesson.flows || lesson.stages().any(|(_, stage)| stage.flows) {
             // A long pause between steps must not change the outcome.
-            play_steps(&mut open_and_check_setup(lesson)?, lesson, LONG_PAUSE)?;
+            play_steps(lesson, LONG_PAUSE, |_, _, _| {})?;
         }
         check_idling_completes_nothing(lesson)?;
         check_tasks(lesson)?;
@@ -93,19 +93,19 @@ pub fn validate(lesson: &Lesson) -> Result<ValidationSummary, LessonError> {
 /// expectations are all unmet before the step's commands and all met afterward, that earlier steps
 /// stay complete, and that the answers to questions don't change.
 pub fn check_main_solution(lesson: &Lesson) -> Result<Session, LessonError> {
-    let (session, error) = play_main_solution(lesson)?;
-    error.map_or(Ok(session), Err)
+    play_steps(lesson, Micros::ZERO, |_, _, _| {})
 }
 
-/// Plays a lesson with its own commands as far as possible. Returns the session and, if playing
-/// stopped early, the error.
+/// Like [`check_main_solution`], but calls `observe` with each step's index and the sessions before
+/// and after the step, even if the step fails.
 ///
 /// # Errors
-/// Fails if the lesson cannot be opened.
-pub fn play_main_solution(lesson: &Lesson) -> Result<(Session, Option<LessonError>), LessonError> {
-    let mut session = open_and_check_setup(lesson)?;
-    let error = play_steps(&mut session, lesson, Micros::ZERO).err();
-    Ok((session, error))
+/// Returns the first error.
+pub fn observe_main_solution(
+    lesson: &Lesson,
+    observe: impl FnMut(usize, &Session, &Session),
+) -> Result<(), LessonError> {
+    play_steps(lesson, Micros::ZERO, observe).map(drop)
 }
 
 const fn lesson_error(SourceLine(line): SourceLine, wrong: LessonErrorKind) -> LessonError {
@@ -114,58 +114,24 @@ const fn lesson_error(SourceLine(line): SourceLine, wrong: LessonErrorKind) -> L
 
 /// Plays and checks every step of the lesson. Advances the simulation by `pause` before each part
 /// of the lesson whose clock keeps running.
-fn play_steps(session: &mut Session, lesson: &Lesson, pause: Micros) -> Result<(), LessonError> {
+fn play_steps(
+    lesson: &Lesson,
+    pause: Micros,
+    mut observe: impl FnMut(usize, &Session, &Session),
+) -> Result<Session, LessonError> {
+    let mut session = open_and_check_setup(lesson)?;
     let (mut answers, mut end_positions) = (Vec::new(), vec![session.position()]);
     for (number, step) in lesson.steps.iter().enumerate() {
         if let Some(after) = step.after {
-            check_answers_unchanged(session, &answers)?;
+            check_answers_unchanged(&session, &answers)?;
             answers.retain(|(step_index, ..)| *step_index < after);
-            fork_at(session, end_positions[after]);
+            fork_at(&mut session, end_positions[after]);
         }
-        if let Some(task) = &step.task {
-            tasks::set_up(session, step, task)?;
-        }
-        advance_by(session, if lesson.flows { pause } else { Micros::ZERO });
-        let since = session.now();
-        check_captions(session, &step.conditions, false)?;
-        let mut expects = step.expects.iter().zip(&step.expects_at);
-        // A task may ask for something to be true again at its end.
-        if step.task.is_none()
-            && let Some((_, at)) = expects.find(|(expect, _)| play::has_happened(session, expect))
-        {
-            return Err(lesson_error(*at, LessonErrorKind::Early));
-        }
-        let mut unseen: Vec<_> = step.highlights.iter().collect();
-        unseen.retain(|highlight| {
-            highlight.is_result || !diagrams::is_highlight_visible(session, step, highlight)
-        });
-        for line in &step.lines {
-            run_command(session, line)?;
-            check_no_rejected_command(session, &step.lines, Some(step), since)?;
-        }
-        for stage in &step.stages {
-            advance_by(session, if stage.flows { pause } else { Micros::ZERO });
-            check_captions(session, &stage.conditions, false)?;
-            if play::play_stage(session, stage) == Outcome::Failed {
-                return Err(lesson_error(stage.at, LessonErrorKind::StageFails));
-            }
-        }
-        play::wait_until_met(session, &step.expects);
+        let before = session.clone();
+        let result = play_step(&mut session, lesson, number, pause);
+        observe(number, &before, &session);
+        result?;
         end_positions.push(session.position());
-        check_member_names(session, step)?;
-        for step_index in lesson
-            .prerequisite_steps(number)
-            .into_iter()
-            .chain([number])
-        {
-            check_expectations(
-                session,
-                &lesson.steps[step_index],
-                step_index == number,
-                since,
-            )?;
-        }
-        check_captions(session, &step.conditions, true)?;
         if let Some(question) = step
             .question
             .as_ref()
@@ -174,20 +140,75 @@ fn play_steps(session: &mut Session, lesson: &Lesson, pause: Micros) -> Result<(
             answers.push((
                 number,
                 question,
-                check_first_choice_is_correct(session, question)?,
-            ));
-        }
-        if let Some(highlight) = unseen
-            .iter()
-            .find(|highlight| !diagrams::is_highlight_visible(session, step, highlight))
-        {
-            return Err(lesson_error(
-                highlight.at,
-                LessonErrorKind::NothingToHighlight,
+                check_first_choice_is_correct(&session, question)?,
             ));
         }
     }
-    check_answers_unchanged(session, &answers)
+    check_answers_unchanged(&session, &answers)?;
+    Ok(session)
+}
+
+/// Plays the step with this index, and checks its conditions, captions and highlights.
+fn play_step(
+    session: &mut Session,
+    lesson: &Lesson,
+    number: usize,
+    pause: Micros,
+) -> Result<(), LessonError> {
+    let step = &lesson.steps[number];
+    if let Some(task) = &step.task {
+        tasks::set_up(session, step, task)?;
+    }
+    advance_by(session, if lesson.flows { pause } else { Micros::ZERO });
+    let since = session.now();
+    check_captions(session, &step.conditions, false)?;
+    let mut expects = step.expects.iter().zip(&step.expects_at);
+    // A task may ask for something to be true again at its end.
+    if step.task.is_none()
+        && let Some((_, at)) = expects.find(|(expect, _)| play::has_happened(session, expect))
+    {
+        return Err(lesson_error(*at, LessonErrorKind::Early));
+    }
+    let mut unseen: Vec<_> = step.highlights.iter().collect();
+    unseen.retain(|highlight| {
+        highlight.is_result || !diagrams::is_highlight_visible(session, step, highlight)
+    });
+    for line in &step.lines {
+        run_command(session, line)?;
+        check_no_rejected_command(session, &step.lines, Some(step), since)?;
+    }
+    for stage in &step.stages {
+        advance_by(session, if stage.flows { pause } else { Micros::ZERO });
+        check_captions(session, &stage.conditions, false)?;
+        if play::play_stage(session, stage) == Outcome::Failed {
+            return Err(lesson_error(stage.at, LessonErrorKind::StageFails));
+        }
+    }
+    play::wait_until_met(session, &step.expects);
+    check_member_names(session, step)?;
+    for step_index in lesson
+        .prerequisite_steps(number)
+        .into_iter()
+        .chain([number])
+    {
+        check_expectations(
+            session,
+            &lesson.steps[step_index],
+            step_index == number,
+            since,
+        )?;
+    }
+    check_captions(session, &step.conditions, true)?;
+    if let Some(highlight) = unseen
+        .iter()
+        .find(|highlight| !diagrams::is_highlight_visible(session, step, highlight))
+    {
+        return Err(lesson_error(
+            highlight.at,
+            LessonErrorKind::NothingToHighlight,
+        ));
+    }
+    Ok(())
 }
 
 /// Checks the `while` lines of the text that is shown before the commands, or of the result's text.
