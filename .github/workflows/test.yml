@@ -37,15 +37,15 @@ jobs:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       # The runner's user owns both directories, and git and Firefox refuse that when they run as root.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE" && chown root "$HOME"
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         if: matrix.job == 'native' && env.TEST_TIER == 'full'
         with:
-          go-version: stable
+          go-version: "1.27"
           cache: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm
@@ -83,7 +83,7 @@ jobs:
       - if: matrix.job == 'matrices'
         run: scripts/test matrices
       - if: contains(fromJSON('["site", "matrices"]'), matrix.job) && failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: playwright-${{ matrix.job }}
           path: target/playwright
@@ -93,7 +93,7 @@ jobs:
         with:
           path: dist
       - if: matrix.job == 'site' && (github.ref_type == 'tag' || github.event_name == 'workflow_dispatch')
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: site
           path: |

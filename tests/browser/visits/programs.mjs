@@ -165,7 +165,7 @@ func Put(key string) {
     '\nvar all = []string{"127.0.0.1:2379", "127.0.0.1:22379"}\n',
     "\tcli, _ := clientv3.New(clientv3.Config{Endpoints: []string{endpoint}})\n",
     '\nfunc main() {\n\tPut("hello")\n}\n',
-    "go.modmodule program\n\ngo 1.26.0\n\nrequire go.etcd.io/etcd/client/v3 v3.7.4\n",
+    "go.modmodule program\n\ngo 1.27\n\nrequire go.etcd.io/etcd/client/v3 v3.7.4\n",
     "go.sumgithub.com/",
   ]) {
     assert.ok(files.includes(part), `${part} is missing in\n${files}`);
