@@ -278,18 +278,18 @@ export const SCENARIOS = {
   ],
   embed: [
     {
-      query: "?view=store&lang=en&theme=light&at=1",
+      query: "?view=store&lang=en&theme=light&at=1&clock=manual",
       inIframe: true,
       steps: ["view store", ...each("block", [...SIMPLE, "etcdctl get greeting --print-value-only"]), "look"],
       devices: 4,
     },
     {
-      query: "?view=store&lang=en&theme=light&at=1",
+      query: "?view=store&lang=en&theme=light&at=1&clock=manual",
       inIframe: true,
       steps: ["view store", ...each("loneBlock", [...SIMPLE, "$ etcdctl get greeting"])],
     },
     {
-      query: "?view=store&lang=zh&theme=dark&at=1",
+      query: "?view=store&lang=zh&theme=dark&at=1&clock=running",
       inIframe: true,
       steps: ["wait 300", "view store", ...each("block", ORDINARY), "wait 3000"],
     },
@@ -304,7 +304,7 @@ export const SCENARIOS = {
       ],
     },
     {
-      query: "?view=none&lang=en&at=1",
+      query: "?view=none&lang=en&at=1&clock=manual",
       inIframe: true,
       steps: [
         `block ${SIMPLE.join("\n")}`,
@@ -315,7 +315,7 @@ export const SCENARIOS = {
     },
     // The page measures the picture after each block, and requests the leases before the next one.
     {
-      query: "?view=store&lang=en&theme=light&at=1",
+      query: "?view=store&lang=en&theme=light&at=1&clock=manual",
       inIframe: true,
       steps: [SIMPLE[0], `${SIMPLE[1]} --print-value-only`].flatMap((line) => [
         "view store",

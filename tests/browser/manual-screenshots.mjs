@@ -161,7 +161,7 @@ async function saveLabeledPictures(lang) {
 
 async function savePost(lang) {
   const html = `<!doctype html><html lang="${lang}"><meta charset="utf-8">
-  <script src="app/etcd-scope.js?auto&clock=manual&view=store"></script>
+  <script src="app/etcd-scope.js?auto&view=store"></script>
   <style>body { margin: 16px 24px; font: 16px sans-serif } pre { padding: 12px; border-radius: 6px; background: #f4f5f7 }</style>
   <pre><code>etcdctl lease grant 15\netcdctl put web/addr host1 --lease=694d77aa9e38260f</code></pre>`;
   const blog = await host({ "/": folder({ "index.html": html }), "/app/": distPath() });

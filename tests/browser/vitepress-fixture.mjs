@@ -46,7 +46,7 @@ function startSite(post) {
 
 /** Serves a site whose first page has this HTML. Links with `rel="external"` load a new document. @param {string} post */
 export function hostPost(post) {
-  const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto&clock=manual"></script>
+  const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto"></script>
     <style>.vp-code-group div[class*=language-]:not(.active) { display: none }</style>
     <main></main><script>(${startSite})(${JSON.stringify(post)})</script>`;
   return host({ "/": folder({ "index.html": html, "other.html": html }), "/etcdscope/": unpackKit() });

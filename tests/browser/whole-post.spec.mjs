@@ -114,7 +114,7 @@ test(
   "whole post: unlabeled Go runs, and output repeats the author's docker command",
   { tag: "@full" },
   async ({ page }) => {
-    const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto&clock=manual"></script>
+    const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto"></script>
 <pre><code>cli.Put(ctx, "a", "from Go", clientv3.WithPrevKV())</code></pre>
 <pre><code>client.put("a", "from Python")</code></pre>
 <pre><code>$ docker stop etcd2
@@ -129,7 +129,7 @@ $ etcdctl get a</code></pre>`;
 );
 
 test("whole post: a lease that the reader let expire stays expired", { tag: "@full" }, async ({ page }) => {
-  const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto&clock=manual"></script>
+  const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto"></script>
 <pre><code>$ etcdctl lease grant 30
 lease ${LEASE} granted with TTL(30s)</code></pre>
 <pre><code>$ etcdctl lease keep-alive --once ${LEASE}
@@ -224,7 +224,7 @@ for (const [name, sample] of [
 ]) {
   test(`embed: a watch of past revisions that ends with ${name} prints its events and stops`, async ({ page }) => {
     const writes = `etcdctl put a 1\n${sample.includes("DELETE") ? "etcdctl del a" : ""}`;
-    const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto&clock=manual"></script>
+    const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto"></script>
       <pre><code>${writes}</code></pre>
       <pre><code class="language-console">$ etcdctl watch a --rev=2\n${sample}^C</code></pre>`;
     const server = await host({ "/": folder({ "index.html": html }), "/etcdscope/": distPath() });

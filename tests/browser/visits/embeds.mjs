@@ -92,12 +92,27 @@ async function pageStaysPut(browser) {
 
 const fences = (...texts) => texts.map((text) => `<pre><code class="language-sh">${text}</code></pre>`).join("");
 
+/** `query` is that of the script's URL. */
+const waitingClock = (query) => async (browser) => {
+  const body = fences(
+    "# etcdscope: view=store\netcdctl lease grant 15",
+    "etcdctl put a 1 --lease=$LEASE",
+    "sleep 16\netcdctl get a --count-only -w fields",
+  );
+  const { page, close } = await openPost(browser, body, { query });
+  await runBlock(page, 0);
+  await readFor(page, 60);
+  assert.match(await runBlock(page, 1), /^OK\n/);
+  assert.match(await runBlock(page, 2), /"Count" : 0/);
+  await close();
+};
+
 async function runningClock(browser) {
   const body = fences(
     "# etcdscope: view=store\netcdctl lease grant 5; etcdctl lease revoke $LEASE; etcdctl lease grant 15",
     "etcdctl put a 1 --lease=$LEASE",
   );
-  const { page, close } = await openPost(browser, body, { query: "?languages=sh" });
+  const { page, close } = await openPost(browser, body, { query: "?languages=sh&clock=running" });
   await runBlock(page, 0);
   await readFor(page, 60);
   assert.match(await runBlock(page, 1), /requested lease not found/);
@@ -108,14 +123,14 @@ async function runningClock(browser) {
 async function waitInListItem(browser) {
   const [put, get] = ["etcdctl lease grant 15\netcdctl put a 1 --lease=$LEASE", "etcdctl get a --count-only -w fields"];
   const body = `<ol><li>${fences(put)}<li>Wait <b>20</b> seconds:<div class="theme"><div>${fences(get)}</div></div></ol>`;
-  const { page, close } = await openPost(browser, body, { query: "?auto&clock=manual" });
+  const { page, close } = await openPost(browser, body, { query: "?auto" });
   assert.match(await runBlock(page, 1), /"Count" : 0/);
   await close();
 }
 
 async function backgroundWatch(browser) {
   const body = fences("$ etcdctl watch a &\n[1] 4242", "sudo etcdctl put a 1", "docker exec etcd1 etcdctl put a 2");
-  const { page, close } = await openPost(browser, body, { query: "?auto&clock=manual" });
+  const { page, close } = await openPost(browser, body, { query: "?auto" });
   assert.equal(await runBlock(page, 2), "OK\n");
   assert.equal(await page.locator("etcd-scope > pre").first().textContent(), "PUT\na\n1\nPUT\na\n2\n");
   await close();
@@ -123,7 +138,7 @@ async function backgroundWatch(browser) {
 
 async function backgroundJob(browser) {
   const body = fences("(sleep 2; etcdctl put a 1) &\nJOB=$!", "wait $JOB\netcdctl get a");
-  const { page, close } = await openPost(browser, body, { query: "?selector=pre&clock=manual" });
+  const { page, close } = await openPost(browser, body, { query: "?selector=pre" });
   assert.equal(await runBlock(page, 1), "$ wait $JOB\n$ etcdctl get a\na\n1\n");
   assert.match(await page.locator("etcd-scope > pre").first().textContent(), /&\nOK\n\$ JOB/);
   await close();
@@ -131,7 +146,7 @@ async function backgroundJob(browser) {
 
 async function repeatedGrant(browser) {
   const body = fences("$ etcdctl lease grant 60\nlease 32695410dcc0ca06 granted with TTL(60s)");
-  const { page, close } = await openPost(browser, body, { query: "?auto&clock=manual" });
+  const { page, close } = await openPost(browser, body, { query: "?auto" });
   await runBlock(page, 0);
   assert.match(await runBlock(page, 0), /lease 32695410dcc0ca06 granted/);
   await page.locator(".etcdscope-lease").nth(1).waitFor();
@@ -141,7 +156,7 @@ async function repeatedGrant(browser) {
 
 async function retryAfterWaiting(browser) {
   const body = fences("etcdctl lease grant 30", "etcdctl put a 1", "$ etcdctl put b 1 --lease=$LEASE\nOK");
-  const { page, close } = await openPost(browser, body, { query: "?auto&clock=manual", reducedMotion: "reduce" });
+  const { page, close } = await openPost(browser, body, { query: "?auto", reducedMotion: "reduce" });
   await runBlock(page, 0);
   await page.getByRole("button", { name: "Wait 30 s" }).click();
   assert.match(await runBlock(page, 2), /requested lease not found/);
@@ -156,7 +171,7 @@ async function editedGo(browser) {
   const program = 'package main\n\nimport "fmt"\n\nfunc main() {\n\tfmt.Println("clientv3")\n}';
   const body = `<pre><code class="language-go">${program}</code></pre>${fences("go run main.go")}
     <p>It prints:</p><pre id="sample"><code>clientv3</code></pre>`;
-  const { page, close } = await openPost(browser, body, { query: "?auto&clock=manual" });
+  const { page, close } = await openPost(browser, body, { query: "?auto" });
   await page.locator("[contenteditable].language-go").fill(program.replace("clientv3", "edited"));
   await runBlock(page, 0);
   await page.locator("#sample + .etcdscope-output").getByText("edited").waitFor();
@@ -183,7 +198,7 @@ async function figureUnderSubPath(browser) {
 
 async function stopKeepAlive(browser) {
   const body = fences("etcdctl lease grant 2\netcdctl put '&lt;i>' 1 --lease=$LEASE\netcdctl lease keep-alive $LEASE");
-  const { page, close } = await openPost(browser, body, { query: "?selector=pre&clock=manual" });
+  const { page, close } = await openPost(browser, body, { query: "?selector=pre" });
   await runBlock(page, 0);
   await page.getByRole("button", { name: "Wait" }).click();
   await page.locator(".etcdscope-lease [aria-busy=false]").waitFor();
@@ -197,7 +212,7 @@ async function stopKeepAlive(browser) {
 
 async function faultInPicture(browser) {
   const { page, close } = await openPost(browser, fences("etcdctl put a 1"), {
-    query: "?auto&clock=manual&view=cluster",
+    query: "?auto&view=cluster",
   });
   await runBlock(page, 0);
   const app = page.frameLocator("iframe");
@@ -216,7 +231,7 @@ async function transcript(browser) {
     "$ docker stop etcd9\n$ etcdctl put a 1\nOK",
     '# etcdscope: run="sim kill infra2; sim kill infra3"\n$ etcdctl get a\n$ docker stop etcd2 etcd3\n$ etcdctl put a 2',
   );
-  const { page, close } = await openPost(browser, body, { query: "?auto&clock=manual" });
+  const { page, close } = await openPost(browser, body, { query: "?auto" });
   assert.match(await runBlock(page, 0), /^\$ etcdctl lock job\njob\/\w+\n\n\$ etcdctl get --prefix[\s\\]+job\n$/);
   await page.locator("code").nth(1).press("ControlOrMeta+End");
   await page.keyboard.type("\netcdctl get a");
@@ -235,7 +250,7 @@ async function hiddenBetweenPictures(browser) {
     picture("etcdctl put b 1"),
   );
   const { page, close } = await openPost(browser, body, {
-    query: "?auto&clock=manual",
+    query: "?auto",
     viewport: { width: 390, height: 850 },
   });
   const app = page.frameLocator("iframe");
@@ -249,7 +264,7 @@ async function hiddenBetweenPictures(browser) {
 
 async function badOptions(browser) {
   const body = fences(
-    "# etcdscope: onclick=alert(1)\nls",
+    "# etcdscope: onclick=alert(1) clock=on\nls",
     "# etcdscope: figure=javascript:alert(1)",
     "# etcdscope: off\netcdctl get a",
   );
@@ -259,6 +274,8 @@ async function badOptions(browser) {
   assert.equal(await page.locator("[onclick], iframe").count(), 0);
   assert.equal(await page.locator("pre:last-of-type + etcd-scope").count(), 0);
   assert.equal(await page.locator("pre:last-of-type").textContent(), "etcdctl get a");
+  await page.getByRole("button", { name: "Run" }).click();
+  await page.getByText('unknown option "clock=on"').waitFor();
   await close();
 }
 
@@ -319,7 +336,7 @@ async function editedLease(browser) {
     `$ etcdctl lease grant 30\nlease ${id} granted with TTL(30s)`,
     `$ etcdctl lease timetolive ${id}\n$ etcdctl lease list`,
   );
-  const { page, close } = await openPost(browser, body, { query: "?auto&clock=manual" });
+  const { page, close } = await openPost(browser, body, { query: "?auto" });
   await runBlock(page, 0);
   const code = page.locator("code").first();
   await code.fill(`$ etcdctl lease grant 60\nlease ${id} granted with TTL(30s)`);
@@ -342,7 +359,7 @@ async function mistakesFail(browser) {
     `$ etcdctl lease grant 30\nlease ${id} granted with TTL(30s)`,
     `$ etcdctl put --lease=${id} a 1\nOK`,
   );
-  const { page, close } = await openPost(browser, body, { query: "?auto&clock=manual" });
+  const { page, close } = await openPost(browser, body, { query: "?auto" });
   const [grant, put] = [0, 1].map((index) => page.locator("code").nth(index));
   await grant.fill("$ etcdctl lease grant 300");
   assert.equal(await runBlock(page, 0), `lease ${id} granted with TTL(300s)\n`);
@@ -366,7 +383,7 @@ async function postStaysAPost(browser) {
     "etcdctl put a 2",
   );
   const { page, close } = await openPost(browser, `<p>${"Text<br>".repeat(40)}${body}<p>${"Text<br>".repeat(40)}`, {
-    query: "?auto&clock=manual&lang=en",
+    query: "?auto&lang=en",
     viewport: { width: 390, height: 664 },
   });
   const [third, top] = [page.locator("etcd-scope").nth(2), async () => (await third.boundingBox()).y];
@@ -395,7 +412,9 @@ export const visits = [
   ["embeds: edited Go runs, and its output replaces a block of sample output", editedGo],
   ["embeds: a figure is found under a sub-path", figureUnderSubPath],
   ["embeds: a list item can ask the reader to wait", waitInListItem],
-  ["embeds: on a running clock, the reader is told that a lease expired", runningClock],
+  ["embeds: by default, a lease outlives the reading, and expires during sleep", waitingClock("?auto")],
+  ["embeds: clock=manual is the same as the default", waitingClock("?auto&clock=manual"), { full: true }],
+  ["embeds: on a running clock, the reader is told that a lease expired", runningClock, { full: true }],
   ["embeds: a lease outlives a wait until its keep-alive is stopped", stopKeepAlive, { full: true }],
   ["embeds: a manual clock lets the cluster react to a click in the picture", faultInPicture, { full: true }],
   ["embeds: Ctrl-C, a line that the reader adds, and a substitute for docker", transcript],

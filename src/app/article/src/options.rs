@@ -67,6 +67,10 @@ impl BlockOptions {
                     self.problems.push(Advice::InvalidWait(value.to_owned()));
                 }
             }
+            "clock" if !matches!(value, "manual" | "running") => {
+                let option = format!("{name}={value}");
+                self.problems.push(Advice::UnknownOption(option));
+            }
             _ if DISPLAY_OPTIONS.contains(&name) => {}
             _ => self.problems.push(Advice::UnknownOption(name.to_owned())),
         }

@@ -67,10 +67,13 @@ fn wait_option_passes_time_before_its_block() {
 
 #[test]
 fn invalid_options_are_reported_with_their_line() {
-    let checker = check("```sh\n# etcdscope: wait=soon veiw=store\netcdctl get a\n```");
+    let checker = check(
+        "```sh\n# etcdscope: wait=soon veiw=store clock=on clock=running\netcdctl get a\n```",
+    );
     let expected = [
         Advice::InvalidWait("soon".into()),
         Advice::UnknownOption("veiw".into()),
+        Advice::UnknownOption("clock=on".into()),
     ];
     assert_eq!(checker.advice(), expected.map(|advice| (1, advice)));
 }

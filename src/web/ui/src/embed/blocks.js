@@ -91,6 +91,8 @@ class Post {
     this.needsPanels = first.matches(OPENS_IN_PANEL);
     // The pictures call the first shell "you". Lessons need it for themselves.
     this.shell = this.needsPanels ? "api" : "shell 1";
+    const { clock = "manual" } = optionsOf(first);
+    if (!["manual", "running"].includes(clock)) first.fail(`etcdscope: unknown option "clock=${clock}"`);
     this.cluster = new Cluster(first, (message) => {
       if (message.type === "download") this.showDownloadState?.();
       if (message.type === "leases") this.showLeases(message);

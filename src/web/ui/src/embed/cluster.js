@@ -57,7 +57,7 @@ export class Cluster {
   /** @param {import("./etcd-scope.js").Block} block Configures the cluster. @param {(message: Message) => void} onMessage */
   constructor(block, onMessage) {
     const [{ iframe }, { signal }] = [this, this.closing];
-    this.hasManualClock = optionsOf(block).clock === "manual";
+    this.hasManualClock = optionsOf(block).clock !== "running";
     /** Resolves to whether the app has started. @type {Promise<boolean>} */
     this.ready = new Promise((resolve) => {
       // An iframe also loads if it shows an error page. The app would have sent a message by then.
@@ -75,7 +75,7 @@ export class Cluster {
       );
     });
     // A new URL starts a new session, instead of resuming the one from before a reload.
-    loadApp(iframe, block, { at: String(Date.now()) });
+    loadApp(iframe, block, { at: String(Date.now()), clock: this.hasManualClock ? "manual" : "running" });
     // Some sites scroll an element instead of the page, or slide the text aside for a menu.
     for (const type of ["scroll", "resize", "transitionend"])
       addEventListener(type, () => this.position(), { capture: true, signal });

@@ -95,10 +95,10 @@ export function findKitProblem(block) {
   return use && strings.needsFullPackage(use);
 }
 
-/** Call this before the iframe is inserted. @param {HTMLIFrameElement} iframe @param {Block} block @param {Record<string, string>} parameters */
+/** Call this before the iframe is inserted. `parameters` override the block's options. @param {HTMLIFrameElement} iframe @param {Block} block @param {Record<string, string>} parameters */
 export function loadApp(iframe, block, parameters) {
   const url = new URL(IS_KIT ? "block.html" : needsSingleFile(block) ? "etcdscope.html" : ".", block.scriptUrl);
-  url.search = new URLSearchParams({ ...parameters, ...optionsOf(block) }).toString();
+  url.search = new URLSearchParams({ ...optionsOf(block), ...parameters }).toString();
   // Some servers drop the query when they redirect to remove `.html`. choice.js restores it from the name.
   iframe.name = `etcdscope${url.search}`;
   iframe.src = url.href;
@@ -152,7 +152,7 @@ export function embed(block) {
       );
   }
   if (figure) iframe.src = figure;
-  else loadApp(iframe, block, { mode: "learn", lazy: "" });
+  else loadApp(iframe, block, { mode: block.getAttribute("mode") ?? "learn", lazy: "" });
   iframe.onload = () => {
     applyTheme(block);
     if (!figure || !iframe.contentDocument) return;
