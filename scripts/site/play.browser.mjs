@@ -77,15 +77,16 @@ async function playStep(id) {
 export async function animateStep(name, keyStep) {
   await rendered();
   (await find(`[data-testid="lesson-${name}"]`)).click();
+  const api = await Reflect.get(globalThis, "etcdscopeReady");
   let [firstMoment, start] = [0, undefined];
   for (let step = 1; step <= keyStep; step += 1) {
     if (step > 1) (await find("#tour-button")).click();
     await find(`.player [data-testid="step-${step}"][aria-current]`);
     if (document.querySelector("[data-picture=program]")) await find("[data-testid=program-code]");
-    [firstMoment, start] = [listMoments().length - 1, Reflect.get(globalThis, "etcdscope").position()];
+    [firstMoment, start] = [(await listMoments()).length - 1, await api.position()];
     await finishStep();
   }
-  const [moments, element] = [listMoments(), await find(".picture:not([data-picture=program])")];
+  const [moments, element] = [await listMoments(), await find(".picture:not([data-picture=program])")];
   const stops = planStops(moments, firstMoment, moments.length - 1);
   // Any earlier position belongs to the previous step, which may have other pictures.
   stops[0].position = start;

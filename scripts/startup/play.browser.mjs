@@ -1,6 +1,7 @@
 // Runs in the app's page. Plays the steps of a scenario (scenarios.mjs), and reads the coverage.
 
-const api = () => Reflect.get(window, "etcdscope");
+/** @param {string} method @param {unknown[]} args */
+const callApi = async (method, ...args) => (await Reflect.get(window, "etcdscopeReady"))[method](...args);
 const wait = (ms = 0) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** @param {string} selector @returns {Promise<HTMLElement>} */
@@ -135,10 +136,10 @@ const STEPS = {
   },
   wait: (ms) => wait(Number(ms)),
   look: lookAround,
-  exec: (line) => api().exec(line),
-  probe: (line) => api().exec(line, { shell: "another" }),
-  state: () => [api().state(), api().position()],
-  link: () => api().link(),
+  exec: (line) => callApi("exec", line),
+  probe: (line) => callApi("exec", line, { shell: "another" }),
+  state: () => Promise.all([callApi("state"), callApi("position")]),
+  link: () => callApi("link"),
   view: (view) => wait().then(() => postMessage({ type: "look", view })),
   request: (type) =>
     wait()

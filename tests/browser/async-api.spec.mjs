@@ -1,4 +1,4 @@
-// `window.etcdscopeReady`, and strict iframe messages, report the failures that the earlier API hides.
+// `window.etcdscopeReady` and iframe messages report their failures.
 
 import { expect, test } from "./playwright/fixtures.mjs";
 
@@ -8,23 +8,21 @@ test("async API: the promise waits for the URL's commands", async ({ page }) => 
   expect(report).toMatchObject({ stdout: "a\n1\n", exitCode: 0 });
 });
 
-test("async API: failures reject, and the earlier API keeps its results", async ({ page }) => {
+test("async API: failures reject, and there is no other API", async ({ page }) => {
   await page.goto("?mode=workbench&lang=en");
   const results = await page.evaluate(async () => {
     const api = await window.etcdscopeReady;
     const settled = await Promise.allSettled([api.switchTo("missing"), api.seek("sideways"), api.state()]);
     return {
       statuses: settled.map(({ status }) => status),
-      strict: await api.exec("sim branch missing"),
-      earlier: await window.etcdscope.exec("sim branch missing"),
-      returnsError: window.etcdscope.switchTo("missing") instanceof Error,
+      failed: await api.exec("sim branch missing"),
+      globals: ["etcdscope", "etcdscopeBridge"].filter((name) => name in window),
     };
   });
   expect(results).toMatchObject({
     statuses: ["rejected", "rejected", "fulfilled"],
-    strict: { exitCode: 2, stderr: expect.stringContaining("missing") },
-    earlier: { exitCode: 0, stderr: "" },
-    returnsError: true,
+    failed: { exitCode: 2, stderr: expect.stringContaining("missing") },
+    globals: [],
   });
 });
 
@@ -41,7 +39,7 @@ test("async API: a missing shell and too many members are rejected", async ({ pa
   });
 });
 
-test("async API: only a strict iframe message gets an error for a failed seek", async ({ page }) => {
+test("async API: an iframe message gets an error for a failed seek, whatever its `strict` field", async ({ page }) => {
   await page.goto("?mode=workbench");
   const types = await page.evaluate(async () => {
     await window.etcdscopeReady;
@@ -55,14 +53,14 @@ test("async API: only a strict iframe message gets an error for a failed seek", 
       frame.contentWindow.postMessage({ etcdscope: 1, type: "seek", id, strict, to: "sideways" }, "*");
       return next((data) => data.id === id);
     };
-    return Promise.all([true, false].map(seek));
+    return Promise.all([undefined, true, false].map(seek));
   });
-  expect(types).toEqual(["error", "answer"]);
+  expect(types).toEqual(["error", "error", "error"]);
 });
 
 test("async API: an iframe names a failed clock command, and its height shrinks again", async ({ page }) => {
   await page.goto("?mode=workbench");
-  const [error, grown, shrunk] = await page.evaluate(async () => {
+  const [report, grown, shrunk] = await page.evaluate(async () => {
     await window.etcdscopeReady;
     const frame = Object.assign(document.createElement("iframe"), { src: "?view=terminal", width: 600, height: 300 });
     const next = (isWanted) =>
@@ -72,13 +70,13 @@ test("async API: an iframe names a failed clock command, and its height shrinks 
     document.body.prepend(frame);
     await ready;
     send({ type: "run", id: 1, text: "sim branch nope" });
-    const { error } = await next(({ id }) => id === 1);
+    const { reports } = await next(({ id }) => id === 1);
     send({ type: "run", text: "seq 10\nseq 10\nseq 10\nseq 10" });
     frame.height = (await next(({ height }) => height > 700)).height;
     send({ type: "reset" });
-    return [error, frame.height, (await next(({ height }) => height < 700)).height];
+    return [reports[0], frame.height, (await next(({ height }) => height < 700)).height];
   });
-  expect(error).toContain("nope");
+  expect(report).toMatchObject({ exitCode: 2, stderr: expect.stringContaining("nope") });
   expect(shrunk).toBeLessThan(Number(grown));
 });
 

@@ -1,5 +1,6 @@
 // Challenges: their help and their timer.
 
+import { api } from "./api.mjs";
 import { violations } from "./axe.mjs";
 import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
@@ -49,7 +50,7 @@ test("challenge: the verdict and Give up survive a reload and Back", async ({ br
   const solution = await verdict.locator("pre").innerText();
   await page.reload();
   await expect(verdict).toContainText("Not solved yet");
-  await page.evaluate((commands) => window.etcdscope.run(commands), solution);
+  await api(page).run(solution);
   await user.button("Submit").click();
   await expect(verdict).toHaveAttribute("data-solved", "true");
   const solved = await verdict.innerText();

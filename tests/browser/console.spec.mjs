@@ -54,7 +54,7 @@ test("console: the keyboard replays and undoes from a command, and the past asks
     for (const key of keys) await keyboard.press(key);
   };
   for (const value of [1, 2, 3]) await user.type(`etcdctl put a ${value}`);
-  await user.button("Pause time").click();
+  await user.button("Pause").click();
 
   await user.page.locator("#shell-panel").focus();
   await press("Tab");

@@ -17,7 +17,7 @@ test("details: a member shows its term and its own value, apart from an uncommit
 }) => {
   const user = await open(browser, appUrl);
   const { page } = user;
-  await user.button("Pause time").click();
+  await user.button("Pause").click();
   for (const line of ["etcdctl put x 1", "sim isolate infra1"]) await user.exec(line);
   await user.exec("etcdctl put x lost --endpoints=127.0.0.1:2379 &");
   await user.advance(4_000);
@@ -95,7 +95,7 @@ for (const [name, query, options] of [
 
 test("details: the playground steps, shows messages and opens a second shell", async ({ browser, appUrl }) => {
   const user = await open(browser, appUrl);
-  await user.button("Pause time").click();
+  await user.button("Pause").click();
   await user.button("Messages").click();
   await user.until(async () => {
     await user.button("Step").click();

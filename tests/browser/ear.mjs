@@ -85,7 +85,7 @@ function listen() {
   };
   document.addEventListener("input", (event) => { own = event.target.value; }, true);
   // What is heard before the program stands depends on the network.
-  const begin = () => (window.etcdscope ? look() : requestAnimationFrame(begin));
+  const begin = () => (document.documentElement?.dataset.boot === "stands" ? look() : requestAnimationFrame(begin));
   begin();
 }
 

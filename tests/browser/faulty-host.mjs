@@ -44,7 +44,6 @@ function readWithPartialModules(file) {
 /**
  * `faults.first` applies to the module that the app starts on, and `faults.rest` to the other wasm files.
  * A fault is "stall", "cut", an HTTP status, or a list of those for the next requests.
- * `faults.padding` adds that many bytes to the uncompressed module, as a custom section.
  */
 export async function serveFaulty(faults = {}, pages = {}) {
   const [stalled, requests] = [[], []];
@@ -53,8 +52,6 @@ export async function serveFaulty(faults = {}, pages = {}) {
     const isOld = host.isRedeployed && /^etcdscope-[0-9a-f]{8}/.test(requested);
     const file = requested.replace("etcdscope-new-", "etcdscope-");
     let contents = pages[file] ?? readWithPartialModules(file);
-    if (faults.padding && /^etcdscope-.*_bg\.wasm$/.test(file))
-      contents = Buffer.concat([contents, Buffer.from([0, ...leb128(faults.padding)]), Buffer.alloc(faults.padding)]);
     const part = /^etcdscope-.*\.wasm/.test(file) && (file.endsWith("_bg.wasm.xz") ? "first" : "rest");
     const fault = isOld || !contents ? 404 : Array.isArray(faults[part]) ? faults[part].shift() : faults[part];
     if (part) requests.push(file.replace(/^etcdscope-[0-9a-f]+/, ""));
@@ -100,10 +97,10 @@ export async function serveFaulty(faults = {}, pages = {}) {
 
 /**
  * Runs in the page, before its scripts. A partial module traps before the import call that brings
- * `window.importsUntilTrap` to zero. Synchronous requests are counted in `window.blockingRequests`.
+ * `window.importsUntilTrap` to zero.
  */
 export function installTraps(importsUntilTrap = Infinity) {
-  Object.assign(window, { importsUntilTrap, blockingRequests: 0 });
+  window.importsUntilTrap = importsUntilTrap;
   const { instantiate } = WebAssembly;
   WebAssembly.instantiate = (module, imports = {}) => {
     const { dataset } = document.documentElement;
@@ -120,11 +117,6 @@ export function installTraps(importsUntilTrap = Infinity) {
       module,
       mapValues(imports, (functions) => mapValues(functions, trapping)),
     );
-  };
-  const { open } = XMLHttpRequest.prototype;
-  XMLHttpRequest.prototype.open = function (...args) {
-    if (args[2] === false) window.blockingRequests += 1;
-    return open.apply(this, args);
   };
 }
 

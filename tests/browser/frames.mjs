@@ -7,6 +7,7 @@
 
 import { cpus, loadavg } from "node:os";
 
+import { api } from "./api.mjs";
 import { launch, serveDist } from "./browser.mjs";
 import { measure } from "./trace.mjs";
 import { Visitor } from "./visitor.mjs";
@@ -22,14 +23,14 @@ async function trace(browser, base) {
   await visitor.page.evaluate(async ([shells, lines]) => {
     const line = (_, nth) => `put busy${nth % 50} value${nth}`;
     for (let shell = 1; shell <= shells; shell += 1) {
-      await window.etcdscope.exec("etcdctl get nothing", { shell: `load ${shell}` });
-      window.etcdscope.type(`load ${shell}`, Array.from({ length: lines }, line).join("\n"));
+      await (await window.etcdscopeReady).exec("etcdctl get nothing", { shell: `load ${shell}` });
+      await (await window.etcdscopeReady).type(`load ${shell}`, Array.from({ length: lines }, line).join("\n"));
     }
   }, [shells, seconds * 100]);
   await visitor.page.waitForTimeout(500);
   const result = await measure(browser, visitor.page, async () => {
     for (let second = 0; second < seconds; second += 1) {
-      await visitor.page.evaluate((second) => window.etcdscope.type("shell 1", `put tick ${second}`), second);
+      await api(visitor.page).type("shell 1", `put tick ${second}`);
       await visitor.page.waitForTimeout(1_000);
     }
   });

@@ -7,6 +7,7 @@
 
 import { cpus, loadavg } from "node:os";
 
+import { api } from "./api.mjs";
 import { keepMemory, launch, megabytes, serveDist } from "./browser.mjs";
 import { Visitor } from "./visitor.mjs";
 
@@ -17,11 +18,11 @@ const middle = (numbers) => [...numbers].sort((a, b) => a - b)[Math.floor(number
 
 async function hour(page) {
   await page.evaluate(async () => {
-    const door = window.etcdscope;
-    const began = door.state().time;
+    const door = await window.etcdscopeReady;
+    const began = (await door.state()).time;
     for (let second = 1; second <= 3_600; second += 1) {
       await door.exec(`etcdctl put key${second % 50} value${second}`);
-      await door.advance((began + second * 1e6 - door.position().time) / 1_000);
+      await door.advance((began + second * 1e6 - (await door.position()).time) / 1_000);
     }
   });
 }
@@ -29,8 +30,8 @@ async function hour(page) {
 /** Lines wait in shells that run them one after the other, about 50 a virtual second each. */
 async function busy(page, seconds) {
   await page.evaluate(async ([seconds, shells]) => {
-    const door = window.etcdscope;
-    const began = door.state().time;
+    const door = await window.etcdscopeReady;
+    const began = (await door.state()).time;
     let number = 0;
     const slice = 10;
     for (let shell = 1; shell <= shells; shell += 1) {
@@ -43,9 +44,9 @@ async function busy(page, seconds) {
           number += 1;
           lines.push(`put key${number % 500} value${number}`);
         }
-        door.type(`load ${shell}`, lines.join("\n"));
+        await door.type(`load ${shell}`, lines.join("\n"));
       }
-      await door.advance((began + (at + slice) * 1e6 - door.position().time) / 1_000);
+      await door.advance((began + (at + slice) * 1e6 - (await door.position()).time) / 1_000);
     }
   }, [seconds, SHELLS]);
 }
@@ -66,7 +67,7 @@ const before = await megabytes(page);
 const start = Date.now();
 if (kind === "hour") await hour(page);
 else await busy(page, Number(minutes) * 60);
-const state = await page.evaluate(() => window.etcdscope.position());
+const state = await api(page).position();
 console.log(`lived ${(state.time / 1e6).toFixed(0)} virtual s in ${((Date.now() - start) / 1000).toFixed(0)} s, ` +
   `${state.events} events, ${state.inputs} inputs, revision ${await visitor.health("revision")}`);
 const after = await megabytes(page);
@@ -90,7 +91,7 @@ for (let count = 0; count < SEEKS; count += 1) {
   const time = Math.floor((seed / 2_147_483_647) * state.time);
   const [cpu, wall] = [await cpuMs(), performance.now()];
   await page.evaluate(async (time) => {
-    window.etcdscope.seek(time);
+    await (await window.etcdscopeReady).seek(time);
     await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
   }, time);
   const before = parts;
@@ -103,7 +104,7 @@ const sorted = [...seeks].sort((a, b) => a - b);
 console.log(`seeks: median ${middle(seeks).toFixed(1)} ms CPU, p95 ${sorted[47].toFixed(1)}, ` +
   `most ${sorted[49].toFixed(1)}; median ${middle(walls).toFixed(0)} ms wall with two frames; ` +
   `of the CPU time ${middle(scripts).toFixed(1)} ms script, ${middle(layouts).toFixed(1)} ms style and layout`);
-await page.evaluate(() => window.etcdscope.seek());
+await api(page).seek();
 console.log(`same hash at the end: ${(await visitor.hash()) === hash}`);
 console.log(`memory: ${before.toFixed(1)} MB before, ${after.toFixed(1)} MB after, ` +
   `${(await megabytes(page)).toFixed(1)} MB after the seeks; grew by ${(after - before).toFixed(1)} MB`);

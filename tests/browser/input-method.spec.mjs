@@ -1,5 +1,6 @@
 // Enter and Escape belong to an input method (IME) while it composes text, in every field.
 
+import { api } from "./api.mjs";
 import { codeEditor } from "./editor.mjs";
 import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
@@ -69,7 +70,8 @@ test("input method: the key filter, the find bar and vi keep their text", async 
 test("input method: a branch is not renamed yet", async ({ browser, appUrl }) => {
   const user = await Learner.open(browser, appUrl, { query: "&mode=workbench" });
   await user.exec("etcdctl put a 1");
-  await user.page.evaluate(() => [window.etcdscope.seek("back"), window.etcdscope.fork()]);
+  await api(user.page).seek("back");
+  await api(user.page).fork();
   await user.showTab("time");
   await user.button("Rename main").click();
   await textbox(user, "Branch name").fill("ni");

@@ -1,5 +1,6 @@
 // Working on the playground's pictures: the inspector, its actions, the look into the future, and scenes.
 
+import { api } from "./api.mjs";
 import { codeEditor } from "./editor.mjs";
 import { violations } from "./axe.mjs";
 import { Learner } from "./learn.mjs";
@@ -11,7 +12,7 @@ const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile:
 const open = (browser, appUrl, query, options) =>
   Learner.open(browser, appUrl, { query, reducedMotion: "reduce", ...options });
 const row = (user, key) => user.byTestId("store").locator(`[data-key="${key}"]`);
-const hash = (user) => user.page.evaluate(() => window.etcdscope.hash());
+const hash = (user) => api(user.page).hash();
 
 test("inspector: an old version is restored by a visible command, without losing what was typed", async ({
   browser,
@@ -64,7 +65,7 @@ test("future: dragging right shows what will expire, changes nothing, and equals
   const user = await open(browser, appUrl, "&scene=discovery");
   const { mouse } = user.page;
   const [handle, store] = [await user.byTestId("read-line").boundingBox(), await user.byTestId("store").boundingBox()];
-  await user.button("Let time run").click();
+  await user.button("Play").click();
   await mouse.move(handle.x + handle.width / 2, handle.y + 10);
   await mouse.down();
   await mouse.move(store.x + store.width - 22, handle.y + 10, { steps: 5 });

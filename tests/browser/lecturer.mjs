@@ -32,7 +32,7 @@ async function settledScreen() {
   const find = (selector) => document.querySelector(selector);
   const all = (selector, read) => [...document.querySelectorAll(selector)].map(read);
   const deadline = Date.now() + 60_000;
-  const describe = () => {
+  const describe = async () => {
     const text = find(".player .guide__body, .puzzle .guide__body, .slide-text, .console h1");
     const skip = find("#tour-button[data-playing=true], [data-act=skip]");
     skip?.click();
@@ -48,7 +48,7 @@ async function settledScreen() {
       ).join("\n"),
       commands: all(".command-card li", (it) => it.dataset.ran),
       moves: all(".puzzle-moves li b", (it) => it.textContent),
-      hash: find(".player") ? window.etcdscope.hash() : null,
+      hash: find(".player") ? await (await window.etcdscopeReady).hash() : null,
     };
   };
   let [screen, stillFrames] = [undefined, 0];
@@ -56,7 +56,7 @@ async function settledScreen() {
     if (Date.now() > deadline)
       throw new Error(`the screen does not settle: ${location.search} ${find("main")?.innerText}`);
     await new Promise(requestAnimationFrame);
-    const next = describe();
+    const next = await describe();
     [screen, stillFrames] = [next, next && JSON.stringify(next) === JSON.stringify(screen) ? stillFrames + 1 : 0];
   }
   return screen;

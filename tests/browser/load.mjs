@@ -7,6 +7,7 @@ import { cpus, loadavg } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 
+import { api, apiReady } from "./api.mjs";
 import { ROOT } from "./browser.mjs";
 import { serveSlowly, slowDown, withPage } from "./slow-phone.mjs";
 
@@ -47,11 +48,7 @@ const type = (line, isClockPaused) => async (page) => {
   if (isClockPaused) await page.getByRole("button", { name: "Run until response" }).click();
   await page.evaluate(waitInPage, { selector: OUTPUT, count });
 };
-const exec = (line) => (page) =>
-  page.evaluate(async (line) => {
-    while (!window.etcdscope) await new Promise((resolve) => setTimeout(resolve, 5));
-    await window.etcdscope.exec(line);
-  }, line);
+const exec = (line) => (page) => apiReady(page).then(() => api(page).exec(line));
 const runBlock = (index) => async (page) => {
   await page.getByRole("button", { name: "Run" }).nth(index).click();
   await page.waitForFunction(
@@ -89,7 +86,7 @@ const createLink = (site, lines) =>
   withPage(async (page) => {
     await page.goto(site.url);
     for (const line of lines) await exec(line)(page);
-    return new URL(await page.evaluate(() => window.etcdscope.link())).hash;
+    return new URL(await api(page).link()).hash;
   });
 
 /** Returns the milliseconds from navigation to the end of each stage. */

@@ -7,6 +7,7 @@
 
 import { cpus, loadavg } from "node:os";
 
+import { api } from "./api.mjs";
 import { launch, serveDist } from "./browser.mjs";
 import { measure } from "./trace.mjs";
 import { Visitor } from "./visitor.mjs";
@@ -50,11 +51,11 @@ for (const tab of await page.locator(".inspector [role=tab]").all()) {
   tell(`scroll ${name}`, await measure(browser, page, each(page, scroll(page))));
 }
 await page.locator("[data-act=tab-revisions]").dispatchEvent("click");
-const { end } = await page.evaluate(() => window.etcdscope.position());
+const { end } = await api(page).position();
 const seek = (step) =>
-  page.evaluate((at) => window.etcdscope.seek(at), Math.round((end * ((step * 7) % STEPS)) / STEPS));
+  api(page).seek(Math.round((end * ((step * 7) % STEPS)) / STEPS));
 tell("seek", await measure(browser, page, each(page, seek)));
-await page.evaluate((end) => window.etcdscope.seek(end), end);
+await api(page).seek(end);
 // Every panel has had its turn then.
 await each(page, () => null)();
 const entries = page.locator(".log [data-index]");

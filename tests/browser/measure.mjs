@@ -15,10 +15,11 @@ const middle = (numbers) => [...numbers].sort((a, b) => a - b)[Math.floor(number
 /** Simulated seconds per second of an idle cluster of three. */
 async function idle(visitor) {
   return visitor.page.evaluate(async (span) => {
+    const app = await window.etcdscopeReady;
     const start = performance.now();
-    const from = window.etcdscope.state().time;
-    while (performance.now() - start < span) await window.etcdscope.advance(200_000);
-    const simulated = (window.etcdscope.state().time - from) / 1e6;
+    const from = (await app.state()).time;
+    while (performance.now() - start < span) await app.advance(200_000);
+    const simulated = ((await app.state()).time - from) / 1e6;
     return simulated / ((performance.now() - start) / 1000);
   }, IDLE_MS);
 }

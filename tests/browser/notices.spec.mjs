@@ -1,5 +1,6 @@
 // The notices below the header: about settings and files that the app cannot use as written, and about sessions.
 
+import { api } from "./api.mjs";
 import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
@@ -61,7 +62,7 @@ for (const mode of ["playground", "workbench"]) {
 async function openSharedPlayground(browser, appUrl) {
   const author = await Learner.open(browser, appUrl, { query: "&mode=playground" });
   await author.exec("etcdctl put shared 1");
-  const link = await author.page.evaluate(() => window.etcdscope.link());
+  const link = await api(author.page).link();
   await author.leave();
   const user = await Learner.open(browser, appUrl, { query: `&mode=playground${new URL(link).hash}` });
   await expect(shownNotices(user)).toContainText("Shared session");
@@ -80,7 +81,7 @@ test("notices: a shared session's notice stays hidden until a link is opened", a
   }
   await user.chooseFromMenu("Back to my session");
   await user.health("revision", /r1$/);
-  await user.page.evaluate((link) => window.etcdscope.open(link), link);
+  await api(user.page).open(link);
   await expect(shownNotices(user)).toContainText("Shared session");
   await user.leave();
 });

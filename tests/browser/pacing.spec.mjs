@@ -15,22 +15,18 @@ const recordSpeeds = (page) =>
 
 /** Returns the number of frames that the app requests during the next second of virtual time. */
 const framesPerSimulatedSecond = (page) =>
-  page.evaluate(
-    () =>
-      new Promise((resolve) => {
-        const [request, now] = [window.requestAnimationFrame, () => window.etcdscope.position().end];
-        const end = now() + 1_000_000;
-        let frames = 0;
-        window.requestAnimationFrame = (callback) => {
-          frames += 1;
-          if (now() >= end) {
-            window.requestAnimationFrame = request;
-            resolve(frames);
-          }
-          return request(callback);
-        };
-      }),
-  );
+  page.evaluate(async () => {
+    const [request, app] = [window.requestAnimationFrame, await window.etcdscopeReady];
+    const { end: start } = await app.position();
+    const { promise, resolve } = Promise.withResolvers();
+    let frames = 0;
+    window.requestAnimationFrame = (callback) => {
+      const count = (frames += 1);
+      app.position().then(({ end }) => end >= start + 1_000_000 && resolve(count));
+      return request(callback);
+    };
+    return promise.finally(() => (window.requestAnimationFrame = request));
+  });
 
 test("pacing: the speed menu shows that a write is slowed down", async ({ browser, appUrl }) => {
   const user = await open(browser, appUrl);

@@ -1,5 +1,6 @@
 // Pasting several lines at the prompt.
 
+import { api } from "./api.mjs";
 import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
@@ -13,7 +14,7 @@ test("paste: an Enter that reaches the prompt runs the pasted lines, not the tex
   await prompt.fill("etcdctl put new 1\netcdctl put new 2");
   await expect(page.locator("#run-lines")).toBeVisible();
   await prompt.press("Enter");
-  await expect.poll(() => page.evaluate(() => window.etcdscope.state().revision)).toBe(3);
+  await expect.poll(async () => (await api(page).state()).revision).toBe(3);
   await expect(page.getByTestId("terminal")).not.toContainText("put old");
 });
 
@@ -31,8 +32,8 @@ test("paste: lines replace the selection, also while the app is loading", async 
     await prompt.evaluate((field) => field.setSelectionRange(12, 15));
     await page.keyboard.insertText(pasted);
     await (pasted.endsWith("\n") ? prompt.press("Enter") : page.locator("#run-lines").click());
-    const read = async () => (await window.etcdscope.exec("get '' --prefix", { shell: "reader" })).stdout;
-    await expect.poll(() => page.evaluate(read)).toBe(keys);
+    const read = async () => (await api(page).exec("get '' --prefix", { shell: "reader" })).stdout;
+    await expect.poll(read).toBe(keys);
   }
 });
 

@@ -8,6 +8,7 @@ import { cpus, loadavg } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 
+import { api } from "./api.mjs";
 import { ROOT, keepMemory, megabytes } from "./browser.mjs";
 import { serveSlowly, slowDown, withPage } from "./slow-phone.mjs";
 
@@ -89,22 +90,20 @@ const loop = (puts) => async (page, site) => {
 async function eightHours(page, site) {
   await page.addInitScript(keepMemory);
   await openComplete(page, site);
-  await page.evaluate(async () => {
-    const app = window.etcdscope;
-    for (const name of ["a", "b", "c"]) {
-      const lease = (await app.exec("etcdctl lease grant 10")).stdout.split(" ")[1];
-      await app.exec(`etcdctl put /services/${name} up --lease=${lease}`);
-      void app.exec(`etcdctl lease keep-alive ${lease}`, { shell: name });
-    }
-    void app.exec("etcdctl watch /services/ --prefix", { shell: "watch" });
-  });
+  const app = api(page);
+  for (const name of ["a", "b", "c"]) {
+    const lease = (await app.exec("etcdctl lease grant 10")).stdout.split(" ")[1];
+    await app.exec(`etcdctl put /services/${name} up --lease=${lease}`);
+    await app.exec(`etcdctl lease keep-alive ${lease}`, { shell: name });
+  }
+  await app.exec("etcdctl watch /services/ --prefix", { shell: "watch" });
   const memory = [];
   for (let hour = 1; hour <= 8; hour++) {
-    await page.evaluate(() => window.etcdscope.advance(3_600_000));
+    await api(page).advance(3_600_000);
     memory.push(Math.round(await megabytes(page)));
   }
-  const putMs = await timed(() => page.evaluate(() => window.etcdscope.exec("etcdctl put late 1")));
-  const link = await page.evaluate(() => window.etcdscope.link());
+  const putMs = await timed(() => api(page).exec("etcdctl put late 1"));
+  const link = await api(page).link();
   const reloadMs = await timed(() => page.reload().then(() => reached(page, 5)));
   await page.goto("about:blank");
   const linkMs = await withPage((other) => timed(() => other.goto(link).then(() => reached(other, 5))));

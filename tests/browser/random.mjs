@@ -93,13 +93,13 @@ async function step(page, random) {
   return `types ${JSON.stringify(text)}`;
 }
 
-const hasStarted = () => Boolean(window.etcdscope?.fetch) && document.querySelector(".learn") !== null;
+const hasStarted = () => document.documentElement?.dataset.rest === "here" && document.querySelector(".learn") !== null;
 
 /** Returns to the playground, because only it has the Pause button that this test needs. */
 const stands = () => {
   document.querySelector("[data-presenting=true] [data-act=present]")?.click();
   document.querySelector(".learn:not([data-tab=playground]) .header nav a:nth-child(2)")?.click();
-  return Boolean(window.etcdscope?.fetch) && document.querySelector('.time-bar [data-testid="health-leader"]') !== null;
+  return document.documentElement?.dataset.rest === "here" && document.querySelector('.time-bar [data-testid="health-leader"]') !== null;
 };
 
 /** The program stands; a press may have begun the page anew meanwhile, and each look at a page that
@@ -120,15 +120,16 @@ const left = async () => {
   document.querySelector('.time-bar__play :is([aria-label^="Pause"], [aria-label^="暂停"])')?.click();
   // What waited for a command moves the playhead now that time stands still.
   const frame = () => new Promise((done) => requestAnimationFrame(done));
+  const app = await window.etcdscopeReady;
   let hash;
   const deadline = performance.now() + 60_000;
-  while (hash !== window.etcdscope.hash()) {
+  while (hash !== (await app.hash())) {
     if (performance.now() > deadline) throw new Error("the session kept changing after Pause was pressed");
-    hash = window.etcdscope.hash();
+    hash = await app.hash();
     for (let frames = 0; frames < 5; frames += 1) await frame();
   }
-  const link = (await window.etcdscope.link({ branches: true })).replace(/^[^#]*/, "");
-  return { hash, link, inputs: window.etcdscope.position().inputs };
+  const link = (await app.link({ branches: true })).replace(/^[^#]*/, "");
+  return { hash, link, inputs: (await app.position()).inputs };
 };
 
 /** The script in a link, without the page's own words. */
@@ -139,7 +140,7 @@ function script(link) {
 
 /** The page shows the visit that was left, or came to rest at something else. */
 async function same(page, wanted, where) {
-  const shows = (hash) => window.etcdscope?.hash?.() === hash;
+  const shows = async (hash) => (await (await window.etcdscopeReady)?.hash()) === hash;
   await page.until(shows, wanted.hash).catch(async () => {
     const got = await page.run(left);
     assert.deepEqual(script(got.link), script(wanted.link), where);

@@ -4,6 +4,7 @@
 //   node tests/browser/record-storage.mjs RELEASED_DIST tabs >tests/data/browser-storage/COMMIT-tabs.json
 
 import { serve } from "../../scripts/server.mjs";
+import { api } from "./api.mjs";
 import { launch } from "./browser.mjs";
 import { Learner } from "./learn.mjs";
 import { savedToDatabase } from "./my-work.mjs";
@@ -23,10 +24,7 @@ async function lesson() {
   await page.goto(`${server.url}?lang=en&lesson=quorum`);
   await user.finishStep();
   await user.exec("echo mine > note");
-  const shown = await page.evaluate(async () => ({
-    hash: window.etcdscope.hash(),
-    fragment: new URL(await window.etcdscope.link()).hash,
-  }));
+  const shown = { hash: await api(page).hash(), fragment: new URL(await api(page).link()).hash };
   await savedToDatabase(page, "echo mine");
   await page.goto(`${server.url}icon.png`);
   return { ...shown, ...(await storageOf(page)), session: (await tabOf(page)).session };
@@ -50,7 +48,7 @@ async function tabs() {
 
   const sender = await Learner.open(browser, server.url, { query: "&mode=playground" });
   await sender.enter("etcdctl put from sender", "OK");
-  const link = await sender.page.evaluate(() => window.etcdscope.link());
+  const link = await api(sender.page).link();
   await sender.context.close();
   const continueLink = async (user, name) => {
     await user.page.evaluate((hash) => (location.hash = hash), new URL(link).hash);

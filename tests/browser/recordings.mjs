@@ -2,6 +2,8 @@
 
 import { readFileSync } from "node:fs";
 
+import { api } from "./api.mjs";
+
 /** The default tier opens this release's recordings, and the full tier those of every release. */
 export const LATEST_RELEASE = "f0e717eb";
 
@@ -23,11 +25,11 @@ export function describeCluster({ revisions, leases, members }) {
   ];
 }
 
-export const clusterOf = async (page) => describeCluster(await page.evaluate(() => window.etcdscope.state()));
+export const clusterOf = async (page) => describeCluster(await api(page).state());
 
 /** Returns where the playhead is, and the cluster there. */
 export async function outcomeOf(page) {
-  const { branch, inputs, time } = await page.evaluate(() => window.etcdscope.position());
+  const { branch, inputs, time } = await api(page).position();
   return [`playhead ${JSON.stringify(branch)} inputs=${inputs} time=${time}us`, ...(await clusterOf(page))];
 }
 

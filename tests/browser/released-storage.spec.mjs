@@ -2,6 +2,7 @@
 
 import { readFileSync, readdirSync } from "node:fs";
 
+import { api, apiReady } from "./api.mjs";
 import { sessionRows } from "./my-work.mjs";
 import { watchErrors } from "./page-errors.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
@@ -27,7 +28,7 @@ for (const file of readdirSync(RECORDINGS).filter((name) => name.endsWith("-tabs
     }
 
     await page.goto("?lang=en&work");
-    await page.evaluate(() => window.etcdscopeReady.then(() => {}));
+    await apiReady(page);
     const rows = sessionRows(page);
     await expect(rows).toHaveCount(sessions.length);
     const opened = [];
@@ -35,7 +36,8 @@ for (const file of readdirSync(RECORDINGS).filter((name) => name.endsWith("-tabs
       await rows.nth(index).click();
       await expect(page.getByTestId("my-work")).toBeHidden();
       // A tab can crash while a command runs.
-      await page.waitForFunction(() => window.etcdscope.state().shells.every(({ state }) => state !== "running"));
+      const shellStates = async () => (await api(page).state()).shells.map(({ state }) => state);
+      await expect.poll(shellStates).not.toContain("running");
       opened.push({
         cluster: await clusterOf(page),
         draft: (await page.locator("#command").inputValue()) || undefined,

@@ -51,6 +51,7 @@ test("restore: each tab has its own session, and a returning user gets the lates
   await exec(second, "etcdctl put tab second");
   await first.reload();
   expect(await exec(first, "etcdctl get tab --print-value-only")).toBe("first\n");
+  await savedToDatabase(first, "get tab");
   await exec(second, "etcdctl put last 1");
   await savedToDatabase(second, "put last 1");
   // Closing a tab does not make its session the latest.

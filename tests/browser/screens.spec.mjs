@@ -1,5 +1,6 @@
 // Moving between screens, and what each of them keeps over a reload.
 
+import { api } from "./api.mjs";
 import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 import { Puzzler, solutionOf } from "./puzzles.mjs";
@@ -44,7 +45,7 @@ test("screens: pressing Run twice runs the command once", async ({ browser, appU
   await button.evaluate((element) => [element, element].forEach((same) => same.click()));
   await user.printed("OK");
   await expect(button).toHaveAttribute("data-playing", "false");
-  expect(await user.page.evaluate(() => window.etcdscope.state().revision)).toBe(2);
+  expect((await api(user.page).state()).revision).toBe(2);
   await user.leave();
 });
 

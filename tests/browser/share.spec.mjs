@@ -2,6 +2,7 @@
 
 import { readFile } from "node:fs/promises";
 import { inflateRawSync } from "node:zlib";
+import { api } from "./api.mjs";
 import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
@@ -21,7 +22,7 @@ const unpack = (link) => String(inflateRawSync(Buffer.from(link.split("v1,")[1],
 const clipboard = (user) => user.page.evaluate(() => navigator.clipboard.readText());
 const permissions = ["clipboard-read", "clipboard-write"];
 
-const branches = (user) => user.page.evaluate(() => window.etcdscope.branches());
+const branches = (user) => api(user.page).branches();
 
 test("share: a link reopens the playground without undone or rewound commands", async ({ browser, appUrl }) => {
   const sender = await Learner.open(browser, appUrl, {
@@ -36,7 +37,7 @@ test("share: a link reopens the playground without undone or rewound commands", 
   await sender.button("Undo").click();
   const link = await share(sender);
   await expect(sender.page).not.toHaveURL(/#/);
-  expect(unpack(await sender.page.evaluate(() => window.etcdscope.link()))).not.toContain("rewound");
+  expect(unpack(await api(sender.page).link())).not.toContain("rewound");
   await sender.page.getByRole("checkbox", { name: "Include the other branch" }).check();
   await expect(linkField(sender)).not.toHaveValue(link);
   const wholeLink = await linkField(sender).inputValue();
@@ -91,8 +92,8 @@ test("share: a link pasted into the sender's tab stays in the playground", async
 test("share: the dialog lists files, replaces a hidden password and copies on a click", async ({ browser, appUrl }) => {
   const sender = await Learner.open(browser, appUrl, { query: "&mode=playground", permissions });
   const { page } = sender;
-  await page.evaluate(() => window.etcdscope.open("etcdscope 9 release=3.7\n5s file notes.txt draft\nend 6s\n"));
-  await sender.button("Let time run").click();
+  await api(page).open("etcdscope 9 release=3.7\n5s file notes.txt draft\nend 6s\n");
+  await sender.button("Play").click();
   await sender.enter("etcdctl user add root", /Password of root/);
   await sender.enter("hunter2", /again for confirmation/);
   await sender.enter("hunter2", /User root created/);

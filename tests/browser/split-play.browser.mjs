@@ -5,14 +5,14 @@ const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 async function observe(step, arrivesAt) {
   if (step === arrivesAt) window.releasePatches();
   await wait(100);
-  // A link has the session's state hash. Unlike `hash`, `link` waits for missing code.
-  return [document.querySelector("main").textContent, (await window.etcdscope.link()).split("#")[1]];
+  // A link has the session's state hash.
+  return [document.querySelector("main").textContent, (await (await window.etcdscopeReady).link()).split("#")[1]];
 }
 
-const finish = (seen) => ({
+const finish = async (seen) => ({
   seen,
   pauses: performance.getEntriesByName("etcdscope-pause").length,
-  hash: window.etcdscope.hash(),
+  hash: await (await window.etcdscopeReady).hash(),
 });
 
 export async function playLesson(arrivesAt) {
@@ -32,7 +32,7 @@ export async function playCommands(arrivesAt, commands) {
   for (const [step, command] of commands.entries()) {
     // A command can wait forever, for example for a lock.
     const report = await Promise.race([
-      window.etcdscope.exec(command, { shell: `shell ${1 + step}` }).catch(String),
+      (await window.etcdscopeReady).exec(command, { shell: `shell ${1 + step}` }).catch(String),
       wait(500),
     ]);
     seen.push([report, ...(await observe(step, arrivesAt))]);

@@ -10,9 +10,7 @@ test("terminal: an edge fades only where it cuts off the output", async ({ brows
   const fades = () =>
     shell.evaluate((box) => ["top", "bottom"].map((edge) => getComputedStyle(box).getPropertyValue(`--fade-${edge}`)));
   await expect(shell).toHaveCSS("mask-image", "none");
-  await user.page.evaluate(async () => {
-    for (let line = 1; line <= 20; line += 1) await window.etcdscope.exec(`echo line ${line}`, { shell: "shell 1" });
-  });
+  for (let line = 1; line <= 20; line += 1) await user.exec(`echo line ${line}`, { shell: "shell 1" });
   await user.printed(/^line 20$/);
   await expect.poll(fades).toEqual(["1", "0"]);
   await expect(user.prompt()).toBeInViewport({ ratio: 1 });
@@ -26,7 +24,7 @@ test("terminal: a paused watch has no notice in the playground", async ({ browse
   const user = await Learner.open(browser, appUrl, { query: "&mode=playground" });
   await user.enter("etcdctl watch hello", "watch");
   await user.button("Stop Watching hello").waitFor();
-  await user.button("Pause time").click();
+  await user.button("Pause").click();
   await expect(user.byTestId("time-label")).toHaveText(/^Paused at/);
   await expect(user.button("Stop Watching hello")).toBeVisible();
   await expect(user.page.locator(".waiting")).toHaveCount(0);

@@ -1,5 +1,6 @@
 // The time bar and its label, and the cases in which the clock waits for the user.
 
+import { api } from "./api.mjs";
 import { violations } from "./axe.mjs";
 import { Learner } from "./learn.mjs";
 import { Student } from "./lessons.mjs";
@@ -13,9 +14,10 @@ const openPlayground = (browser, appUrl, options) =>
 /** Returns the simulated microseconds that pass during the next 20 animation frames. */
 const elapsedTime = (user) =>
   user.page.evaluate(async () => {
-    const start = window.etcdscope.position().end;
+    const app = await window.etcdscopeReady;
+    const start = (await app.position()).end;
     for (let frame = 0; frame < 20; frame += 1) await new Promise(requestAnimationFrame);
-    return window.etcdscope.position().end - start;
+    return (await app.position()).end - start;
   });
 
 for (const [name, mode, open] of [
@@ -68,7 +70,7 @@ test("time: only the playground's clock waits while a command is typed", async (
   await expect(label).toHaveText(/^Running/);
   await user.prompt().focus();
   await expect(label).toHaveText("Waits while you type");
-  await user.page.evaluate(() => window.etcdscope.exec("etcdctl put from-api 1"));
+  await api(user.page).exec("etcdctl put from-api 1");
   await user.prompt().press("Enter");
   await expect(user.byTestId("health-revision")).toHaveText("r3");
   await expect(label).toHaveText(/^Running/);
@@ -82,11 +84,9 @@ test("time: only the playground's clock waits while a command is typed", async (
 
 test("time: Skip goes to the next expiry, which gets a named mark", async ({ browser, appUrl }) => {
   const user = await openPlayground(browser, appUrl);
-  await user.button("Pause time").click();
-  await user.page.evaluate(async () => {
-    await window.etcdscope.exec("etcdctl lease grant 3");
-    await window.etcdscope.exec("etcdctl put a 1 --lease=$LEASE");
-  });
+  await user.button("Pause").click();
+  await api(user.page).exec("etcdctl lease grant 3");
+  await api(user.page).exec("etcdctl put a 1 --lease=$LEASE");
   await user.button("Skip until lease A expires").click();
   await expect(user.byTestId("health-revision")).toHaveText("r3");
   await expect(user.button("Skip 5 s")).toBeVisible();

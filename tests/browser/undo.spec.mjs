@@ -1,9 +1,10 @@
 // The playground's Undo and Redo buttons. tests/native/host/undo.rs checks their rules.
 
+import { api } from "./api.mjs";
 import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
-const revision = (user) => expect.poll(() => user.page.evaluate(() => window.etcdscope.state().revision));
+const revision = (user) => expect.poll(async () => (await api(user.page).state()).revision);
 
 test("undo: takes back one command, says which, and can be redone", async ({ browser, appUrl }) => {
   const user = await Learner.open(browser, appUrl, { query: "&mode=playground" });

@@ -1,5 +1,6 @@
 // The released ways to show one part of the app: `view`, `readonly` and an iframe's `height` message.
 
+import { api } from "./api.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
 const RUN = `run=${encodeURIComponent("etcdctl put a 1\netcdctl lease grant 600")}`;
@@ -66,7 +67,7 @@ test("views: redis needs its setting, and a lesson's cluster can stand alone", a
   ]);
   const { app } = await embed(page, appUrl, "lesson=partition&goto=2&view=cluster");
   await expectView(app, ["lesson", [CLUSTER], [CONSOLE, "[data-testid=story]"]]);
-  await expect.poll(() => app.evaluate(async () => (await window.etcdscope.state()).revision)).toBeGreaterThan(1);
+  await expect.poll(async () => (await api(app).state()).revision).toBeGreaterThan(1);
 });
 
 test("views: readonly lets the reader look and pause, but change nothing", async ({ page, appUrl }) => {
@@ -81,7 +82,7 @@ test("views: readonly lets the reader look and pause, but change nothing", async
   const { app: whole } = await embed(page, appUrl, "readonly");
   await whole.locator(CLUSTER).click({ force: true });
   await expect(whole.getByRole("menu")).toHaveCount(0);
-  expect(await whole.evaluate(async () => (await window.etcdscope.position()).inputs)).toBe(0);
+  expect((await api(whole).position()).inputs).toBe(0);
 });
 
 test("views: the height message asks for the room that long output needs", async ({ page, appUrl }) => {

@@ -4,6 +4,7 @@
 
 import assert from "node:assert/strict";
 
+import { api, apiReady } from "./api.mjs";
 import { watchedPage } from "./browser.mjs";
 import { assertReplayTest } from "./playwright/test-info.mjs";
 
@@ -62,7 +63,7 @@ export class Visitor {
 
   /** The program stands and its members agree on a leader. */
   async settled(leader = /^infra\d/) {
-    await this.page.waitForFunction(() => window.etcdscope !== undefined);
+    await apiReady(this.page);
     await this.health("leader", leader);
   }
 
@@ -182,7 +183,7 @@ export class Visitor {
 
   /** Returns the state of the prompt's shell: idle, running, holding or reading. */
   async shellState() {
-    return this.page.evaluate(() => {
+    return this.page.evaluate(async () => {
       const has = (selector) => document.querySelector(selector) !== null;
       if (has(".console :is(.console__reading, .editor)")) return "reading";
       // An entry renders after the console, and has its waiting row until then. A stalled job keeps its row.
@@ -190,7 +191,7 @@ export class Visitor {
       // The playground's prompt is idle beside a job.
       const { shell } = document.querySelector(".composer").dataset;
       if (!has(`.console:not([data-usage=playground]) [data-testid="shell-${shell}"] + .job__stop`)) return "idle";
-      return window.etcdscope.output(shell)?.status === "holding" ? "holding" : "running";
+      return (await (await window.etcdscopeReady).output(shell))?.status === "holding" ? "holding" : "running";
     });
   }
 
@@ -308,20 +309,20 @@ export class Visitor {
 
   /** The page's door for programs. */
   exec(line, options = {}) {
-    return this.page.evaluate(([line, options]) => window.etcdscope.exec(line, options), [line, options]);
+    return api(this.page).exec(line, options);
   }
 
   state() {
-    return this.page.evaluate(() => window.etcdscope.state());
+    return api(this.page).state();
   }
 
   hash() {
     assertReplayTest();
-    return this.page.evaluate(() => window.etcdscope.hash());
+    return api(this.page).hash();
   }
 
   advance(ms) {
-    return this.page.evaluate((ms) => window.etcdscope.advance(ms), ms);
+    return api(this.page).advance(ms);
   }
 
   /** Lets virtual time stand still, so that what a visit sees does not depend on the machine. */

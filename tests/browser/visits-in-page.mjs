@@ -28,23 +28,23 @@ export async function compare(run, told, count) {
   const middle = Math.floor(some.length / 2);
   const moments = [...some.slice(middle), ...some.slice(0, middle)];
   return run(async ({ link, hash, moments }) => {
-    const door = window.etcdscope;
+    const door = await window.etcdscopeReady;
     const differs = [];
-    const look = (what, wanted) => {
-      const got = door.hash();
+    const look = async (what, wanted) => {
+      const got = await door.hash();
       if (got !== wanted) differs.push(`${what}: ${got} instead of ${wanted}`);
     };
     await door.open(link);
-    look("opened", hash);
+    await look("opened", hash);
     for (const it of moments) {
-      if (door.position().branch !== it.branch) door.switchTo(it.branch);
-      door.seek({ time: it.time, events: it.events, inputs: it.inputs });
-      look(`at event ${it.events} of ${it.branch}`, it.hash);
+      if ((await door.position()).branch !== it.branch) await door.switchTo(it.branch);
+      await door.seek({ time: it.time, events: it.events, inputs: it.inputs });
+      await look(`at event ${it.events} of ${it.branch}`, it.hash);
     }
     const again = await door.link({ branches: true });
     await door.open(again);
     const last = moments.at(-1);
-    if (last) look("shared again", last.hash);
+    if (last) await look("shared again", last.hash);
     return differs;
   }, { link: linkTo(told.script), hash: told.hash, moments });
 }

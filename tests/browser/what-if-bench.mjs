@@ -16,8 +16,8 @@ async function play(lines) {
   await page.locator("[data-rest=here]").waitFor();
   await page.evaluate(async (lines) => {
     for (const [line, pause] of lines) {
-      await window.etcdscope.exec(line);
-      await window.etcdscope.advance(pause);
+      await (await window.etcdscopeReady).exec(line);
+      await (await window.etcdscopeReady).advance(pause);
     }
   }, lines);
   return page;

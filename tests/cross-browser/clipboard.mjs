@@ -37,7 +37,7 @@ async function copyWith(page, selector, name, status) {
 
 async function open(page, url) {
   await page.go(url);
-  await page.until(() => Boolean(window.etcdscope?.fetch));
+  await page.until(() => document.documentElement?.dataset.rest === "here");
 }
 
 /** Changing the tab clears the dialog's status. */
@@ -53,7 +53,7 @@ async function openShareDialog(page) {
 
 async function share(page, base) {
   await open(page, `${base}?mode=workbench&lang=en`);
-  await page.run(() => window.etcdscope.exec("etcdctl put 你好 world"));
+  await page.run(async () => (await window.etcdscopeReady).exec("etcdctl put 你好 world"));
   await openShareDialog(page);
   const copied = await copyWith(page, "#share button", "Copy link", /^Link copied/);
   assert.match(copied, /#v1,/);
@@ -75,7 +75,7 @@ async function homework(page, base) {
 async function withoutClipboardApi(page, base) {
   await open(page, `${base}?mode=workbench&lang=en`);
   await page.run(async () => {
-    await window.etcdscope.exec("etcdctl put a 1");
+    await (await window.etcdscopeReady).exec("etcdctl put a 1");
     Object.defineProperty(navigator, "clipboard", { value: undefined });
   });
   await openShareDialog(page);
@@ -85,8 +85,8 @@ async function withoutClipboardApi(page, base) {
 
 async function linkTooLong(page, base) {
   await open(page, `${base}?mode=workbench&lang=en`);
-  await page.run(() =>
-    window.etcdscope.exec(`etcdctl put a ${crypto.getRandomValues(new Uint32Array(4000)).join("")}`),
+  await page.run(async () =>
+    (await window.etcdscopeReady).exec(`etcdctl put a ${crypto.getRandomValues(new Uint32Array(4000)).join("")}`),
   );
   await pressInField(page, "Control+c", EARLIER_TEXT);
   await page.click("button", "Share");

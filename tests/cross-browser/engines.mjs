@@ -4,8 +4,8 @@
 //   await page.go(url);
 //   await page.click("button", "Run");          the middle of what is there, by mouse
 //   await page.type("etcdctl get a\n");         the keys of a keyboard
-//   await page.until(() => window.etcdscope);   a function in the page, until it is true
-//   await page.run((line) => window.etcdscope.exec(line), "etcdctl get a");
+//   await page.until(() => document.title);     a function in the page, until it is true
+//   await page.run(async (line) => (await window.etcdscopeReady).exec(line), "etcdctl get a");
 //   await page.picture("a.png");
 //   await page.close();
 //

@@ -53,8 +53,8 @@ async function leftBehind(page) {
   const pause = '[aria-label="Pause"], [aria-label="暂停"]';
   await page.run((it) => document.querySelector(it)?.click(), pause);
   return page.run(async () => {
-    const hash = window.etcdscope.hash();
-    return { hash, link: (await window.etcdscope.link()).replace(/^[^#]*/, "") };
+    const hash = await (await window.etcdscopeReady).hash();
+    return { hash, link: (await (await window.etcdscopeReady).link()).replace(/^[^#]*/, "") };
   });
 }
 
@@ -97,8 +97,8 @@ async function openAll(engine, browser, left) {
   const differ = await page.run(async (left) => {
     const differ = [];
     for (const { by, name, link, hash } of left) {
-      await window.etcdscope.open(link);
-      const now = window.etcdscope.hash();
+      await (await window.etcdscopeReady).open(link);
+      const now = await (await window.etcdscopeReady).hash();
       if (now !== hash) differ.push(`${by}: ${name}: ${now} instead of ${hash}`);
     }
     return differ;

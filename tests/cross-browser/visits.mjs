@@ -16,7 +16,7 @@ const text = (path) => readFileSync(new URL(path, ROOT), "utf8");
 /** The whole program is here, and its members agree on a leader. */
 const stands = () => {
   const leader = document.querySelector('[data-testid="health-leader"]')?.textContent;
-  return Boolean(window.etcdscope?.fetch) && /infra\d/.test(leader);
+  return document.documentElement?.dataset.rest === "here" && /infra\d/.test(leader);
 };
 
 export async function enter(page, address) {
@@ -83,7 +83,7 @@ async function lease(page, base) {
   await page.click("[popovertarget=details-menu]");
   await page.click("[data-act=tab-time]");
   await page.click("button", "Jump to next lease expiry");
-  await page.until(() => !window.etcdscope.state().leases.length);
+  await page.until(async () => !(await (await window.etcdscopeReady).state()).leases.length);
   await types(page, 'echo "[$(etcdctl get session)]"', "[]");
 }
 
@@ -99,7 +99,7 @@ async function watch(page, base) {
   const second = '[data-testid="shell-shell 2"]';
   await page.until((it) => document.querySelector(it)?.ariaPressed === "true", second);
   await page.type("etcdctl watch job/ --prefix\n");
-  await page.until(() => window.etcdscope.output("shell 2")?.status === "holding");
+  await page.until(async () => (await (await window.etcdscopeReady).output("shell 2"))?.status === "holding");
   await chooseShell(page, "shell 1");
   await types(page, "etcdctl put job/1 洗碗", "OK");
   await chooseShell(page, "shell 2");
@@ -113,25 +113,25 @@ async function killAndBack(page, base) {
   const first = await page.run(leads);
   await page.click(`[data-testid="node-${first}"]`);
   await page.click('[role="menuitem"]', "Kill");
-  const next = await page.until((first) => {
-    const now = window.etcdscope.state().leader;
+  const next = await page.until(async (first) => {
+    const now = (await (await window.etcdscopeReady).state()).leader;
     return now && now !== first && now;
   }, first);
   await page.click("button", "Pause");
   await page.click("button", "Previous election");
-  await page.until(() => window.etcdscope.position().past);
+  await page.until(async () => (await (await window.etcdscopeReady).position()).past);
   await page.click("button", "Back to now");
-  await page.until((next) => window.etcdscope.state().leader === next, next);
+  await page.until(async (next) => (await (await window.etcdscopeReady).state()).leader === next, next);
 }
 
 async function goProgram(page, base) {
   const [program, golden] = ["txn.go", "txn.golden"].map((it) => text(`tests/data/goprograms/${it}`));
   await enter(page, `${base}?mode=workbench&lang=en`);
-  await page.run((line) => window.etcdscope.exec(line), `cat > txn.go <<'EOF'\n${program}EOF`);
+  await page.run(async (line) => (await window.etcdscopeReady).exec(line), `cat > txn.go <<'EOF'\n${program}EOF`);
   await page.type("go run txn.go\n");
   await printed(page, golden.split("\n")[0]);
   await page.until(rests);
-  const { stdout } = await page.run(() => window.etcdscope.output("shell 1"));
+  const { stdout } = await page.run(async () => (await window.etcdscopeReady).output("shell 1"));
   assert.equal(stdout, golden);
 }
 
@@ -169,13 +169,13 @@ async function released(page, base) {
   const hashes = Object.fromEntries(endings.map((it) => it.split(" ")).map((it) => [it[0], it[2]]));
   const lesson = "tests/scripts/links/lesson.txt";
   await enter(page, `${base}?mode=workbench&lang=en${text(lesson).split("\n")[0]}`);
-  await page.until((hash) => window.etcdscope.hash() === hash, hashes[lesson]);
+  await page.until(async (hash) => (await (await window.etcdscopeReady).hash()) === hash, hashes[lesson]);
   const folder = "tests/scripts/released";
   for (const file of readdirSync(new URL(folder, ROOT))) {
     const script = text(`${folder}/${file}`);
     const now = await page.run(async (script) => {
-      await window.etcdscope.open(script);
-      return window.etcdscope.hash();
+      await (await window.etcdscopeReady).open(script);
+      return (await window.etcdscopeReady).hash();
     }, script);
     assert.equal(now, hashes[`${folder}/${file}`], file);
   }
@@ -206,7 +206,7 @@ async function offline(page) {
 /** Plays the first write, and skips through the rest of the tour. */
 async function tour(page, base) {
   await page.go(`${base}?lang=en`);
-  await page.until(() => document.documentElement.dataset.rest === "here");
+  await page.until(() => document.documentElement?.dataset.rest === "here");
   await page.click("#tour-button", "Run");
   await page.until(() => document.querySelector("h1").textContent === "Your write is safe");
   await page.until(() => {
@@ -216,7 +216,7 @@ async function tour(page, base) {
   });
   await printed(page, "milk");
   await page.click("#tour-button", "Keep playing");
-  await page.click("button", "Pause time");
+  await page.click("button", "Pause");
 }
 
 async function missingCode(page) {
@@ -231,7 +231,7 @@ async function missingCode(page) {
     host.repair("rest");
     await printed(page, "PARIS");
     await printed(page, "second");
-    await page.click("button", "Pause time");
+    await page.click("button", "Pause");
     assert.deepEqual(host.requests.filter((it) => it.endsWith("_bg.wasm.xz")), ["_playground_bg.wasm.xz"]);
   } finally {
     host.close();
@@ -242,8 +242,8 @@ async function stalledDownload(page) {
   const host = await serveFaulty({ rest: ["stall"] });
   try {
     await page.go(`${host.url}?mode=playground&lang=en`);
-    await page.until(() => document.documentElement.dataset.rest === "here");
-    await page.click("button", "Pause time");
+    await page.until(() => document.documentElement?.dataset.rest === "here");
+    await page.click("button", "Pause");
     assert.equal(host.requests.filter((it) => it === "_playground_rest.wasm-patch.xz").length, 2);
   } finally {
     host.close();

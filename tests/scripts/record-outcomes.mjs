@@ -10,6 +10,7 @@ import { basename, join } from "node:path";
 import { inflateRawSync } from "node:zlib";
 
 import { serve } from "../../scripts/server.mjs";
+import { api, apiReady } from "../browser/api.mjs";
 import { launch } from "../browser/browser.mjs";
 import { outcomeOf } from "../browser/recordings.mjs";
 
@@ -28,14 +29,16 @@ function readScript(file) {
 for (const dist of process.argv.slice(2)) {
   const [server, page] = [await serve(dist), await browser.newPage({ serviceWorkers: "block" })];
   await page.goto(`${server.url}?lang=en&mode=workbench`);
-  await page.waitForFunction(() => window.etcdscope?.fetch);
+  await apiReady(page);
   for (const file of files.filter((file) => !outcomes.get(file)?.isExact)) {
     const script = readScript(file);
     // A build rejects the scripts of later versions.
-    const hash = await page.evaluate(
-      (text) => window.etcdscope.open(text).then(window.etcdscope.hash, () => null),
-      script,
-    );
+    const hash = await api(page)
+      .open(script)
+      .then(
+        () => api(page).hash(),
+        () => null,
+      );
     const isExact = script.includes(`\nhash ${hash}`);
     if (hash && (isExact || !outcomes.has(file)))
       outcomes.set(file, { isExact, build: basename(dist), lines: await outcomeOf(page) });

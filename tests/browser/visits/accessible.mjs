@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { violations } from "../axe.mjs";
 import { Visitor } from "../visitor.mjs";
 
@@ -20,12 +21,12 @@ const STATES = [
     await visitor.advance(300);
   }],
   ["past", async (visitor) => {
-    await visitor.page.evaluate(() => window.etcdscope.seek("back"));
-    await visitor.page.evaluate(() => window.etcdscope.seek(window.etcdscope.position().end - 900_000));
+    await api(visitor.page).seek("back");
+    await api(visitor.page).seek((await api(visitor.page).position()).end - 900_000);
     await visitor.page.locator(".time-bar[data-past=true]").waitFor();
   }],
   ["menu", async (visitor) => {
-    await visitor.page.evaluate(() => window.etcdscope.seek());
+    await api(visitor.page).seek();
     await visitor.page.locator(".time-bar[data-past=false]").waitFor();
     await visitor.pause();
     await visitor.byTestId("node-infra2").click();

@@ -6,12 +6,12 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
+import { api, apiReady } from "../api.mjs";
 import { ROOT, serveDist, watchedPage } from "../browser.mjs";
 import { distPath } from "../build.mjs";
 import { PRINTED, STRICT, build, folder, host } from "../post.mjs";
 
-const stands = (page) => page.waitForFunction(() => window.etcdscope?.run);
-const put = (page) => page.evaluate(() => window.etcdscope.exec("etcdctl put hello world"));
+const put = (page) => api(page).exec("etcdctl put hello world");
 
 /** Opened from a disk, the page goes on as a single file and asks nobody for anything. */
 async function disk(browser) {
@@ -21,7 +21,7 @@ async function disk(browser) {
   page.on("request", (it) => asked.push(it.url()));
   await page.goto(pathToFileURL(distPath("index.html")).href);
   await page.waitForURL(/etcdscope\.html$/);
-  await stands(page);
+  await apiReady(page);
   assert.equal((await put(page)).stdout, "OK\n");
   const judged = await page.evaluate(() => new Promise((done, failed) => {
     const worker = new Worker(window.etcdscopeWorker, { type: "module" });
@@ -67,7 +67,7 @@ async function offline(browser) {
   const context = await browser.newContext({ serviceWorkers: "allow" });
   const page = await context.newPage();
   await page.goto(server.url);
-  await stands(page);
+  await apiReady(page);
   await page.evaluate(() => navigator.serviceWorker.ready);
   await put(page);
   await page.goto(`${server.url}lessons/quorum.en.html`);
@@ -78,9 +78,9 @@ async function offline(browser) {
   assert.equal(await page.locator("h1").innerText(), heading, "an article that was read is not kept");
   // What was done comes back at once, and needs all of the program.
   await page.goto(server.url);
-  await stands(page);
+  await apiReady(page);
   await page.goto(`${server.url}?lesson=quorum&lang=en`);
-  await stands(page);
+  await apiReady(page);
   assert.equal((await put(page)).stdout, "OK\n");
   await page.getByTestId("step-1").waitFor();
   await page.goto(`${server.url}?scene=go-tutorial`);

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const TEXT = `# Keys <img src=x onerror="document.title='broken'">
@@ -77,7 +78,7 @@ const paste = (lang) => async (browser, base) => {
   await visitor.button(words.run).waitFor();
   const got = await visitor.exec("etcdctl get session");
   assert.equal(got.stdout, "session\non\n", "the lease is the one of this cluster");
-  const link = await page.evaluate(() => window.etcdscope.link());
+  const link = await api(page).link();
   await visitor.button(words.leave).click();
   await visitor.openPlayground();
   await visitor.types("etcdctl get mine", "mine", "1");

@@ -115,7 +115,7 @@ async function part(browser, base) {
   await part.getByText("/registry/pods/: 13 keys, 41 kB").waitFor();
   await viewer(page).getByRole("button", { name: "中文" }).click();
   await part.getByText("/registry/pods/：13 个 key，41 kB").waitFor();
-  const refused = await page.evaluate(() => window.etcdscope.play(window.large).catch((why) => why.message));
+  const refused = await page.evaluate(async () => (await window.etcdscopeReady).play(window.large).catch((why) => why.message));
   assert.match(refused, /最多只能加载 60 MiB/);
   const saved = page.waitForEvent("download");
   await part.getByRole("button", { name: "保存所选的 key" }).click();

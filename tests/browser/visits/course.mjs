@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
+import { api } from "../api.mjs";
 import { codeEditor } from "../editor.mjs";
 import { expectError } from "../page-errors.mjs";
 import { Visitor } from "../visitor.mjs";
@@ -57,7 +58,7 @@ async function own(browser, base) {
   await visitor.button("Check and open").click();
   await visitor.page.getByTestId("story").locator(".guide__top").getByText("My own lesson").waitFor();
   await run(visitor);
-  const link = await visitor.page.evaluate(() => window.etcdscope.link());
+  const link = await api(visitor.page).link();
   await visitor.openPlayground();
   await visitor.types("etcdctl get before", "before", "1");
   await visitor.leave();
@@ -207,7 +208,7 @@ async function database(browser, base) {
   await visitor.byTestId("step-1").waitFor();
   await run(visitor);
   assert.equal(asked, 1);
-  const link = await visitor.page.evaluate(() => window.etcdscope.link());
+  const link = await api(visitor.page).link();
   assert.ok(link.length < 2_000, `${link.length} characters`);
   const isDone = async (page) => {
     await page.until(

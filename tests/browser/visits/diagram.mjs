@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { api, apiReady } from "../api.mjs";
 import { LAPTOP, PHONE } from "../lessons.mjs";
 
 /** Runs in the page. Lists the parts of the diagram that overlap, are clipped or are too small. */
@@ -57,8 +58,8 @@ async function checkClusterSizes(browser, base, mode, sizes) {
     await page.goto(`${base}?mode=${mode}&members=${members}`);
     const svg = page.locator(".scene, .learn-cluster > div > svg");
     await svg.locator(`[data-member="${members - 1}"]`).waitFor();
-    await page.waitForFunction(() => window.etcdscope);
-    await page.evaluate(() => window.etcdscope.exec("etcdctl put color blue"));
+    await apiReady(page);
+    await api(page).exec("etcdctl put color blue");
     for (const viewport of [LAPTOP, PHONE, { width: 1920, height: 1080 }]) {
       await page.setViewportSize(viewport);
       if (mode === "playground" && viewport === PHONE) await page.locator(".time-bar .segmented > :last-child").click();

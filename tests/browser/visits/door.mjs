@@ -1,4 +1,4 @@
-// `window.etcdscope`, the door for embedders: what docs/javascript-api.md promises, and that the page and
+// The JavaScript API: what docs/javascript-api.md promises, and that the page and
 // the native program come to the same state by the same inputs.
 
 import assert from "node:assert/strict";
@@ -7,6 +7,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
 
+import { api } from "../api.mjs";
 import { ROOT } from "../browser.mjs";
 import { folder } from "../post.mjs";
 import { nativeBinary } from "../tools.mjs";
@@ -28,9 +29,9 @@ async function promises(browser, base) {
   assert.deepEqual([watch.status, watch.exitCode], ["holding", null]);
   await visitor.exec("etcdctl put k w");
   await visitor.advance(100);
-  const output = () => visitor.page.evaluate(() => window.etcdscope.output("w"));
+  const output = () => api(visitor.page).output("w");
   assert.equal((await output()).stdout, "PUT\nk\nw\n");
-  await visitor.page.evaluate(() => window.etcdscope.interrupt("w"));
+  await api(visitor.page).interrupt("w");
   await visitor.advance(100);
   assert.deepEqual([(await output()).status, (await output()).exitCode], ["done", 130]);
   await visitor.leave();
@@ -65,7 +66,7 @@ async function state(browser, base) {
 async function newest(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const version = async (...world) => {
-    await visitor.page.evaluate((world) => etcdscope.reset(...world), world);
+    await api(visitor.page).reset(...world);
     const { stdout } = await visitor.exec("curl -s localhost:2379/version");
     return [(await visitor.state()).members.length, JSON.parse(stdout).etcdserver];
   };
@@ -90,7 +91,7 @@ async function sameAsNative(browser, base) {
     await visitor.advance(ms - time / 1000);
     if (command !== "end") await visitor.exec(command);
   }
-  const link = await visitor.page.evaluate(() => etcdscope.link());
+  const link = await api(visitor.page).link();
   const saved = inflateRawSync(Buffer.from(link.replace(/.*#v1,/, ""), "base64url")).toString();
   assert.match(saved, /cuts=stall/);
   const file = join(folder({ "saved.txt": saved.replace(/^hash .*\n?/m, "") }), "saved.txt");

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { Ear, hears, scripts } from "../ear.mjs";
 import { Visitor } from "../visitor.mjs";
 
@@ -11,7 +12,7 @@ async function opens(browser, base) {
   const author = await Visitor.open(browser, base, { mode: "workbench" });
   for (let count = 0; count < 40; count += 1) await author.exec(`etcdctl put k ${count}`);
   await author.advance(120_000);
-  const link = await author.page.evaluate(() => window.etcdscope.link());
+  const link = await api(author.page).link();
   await author.leave();
   const ear = await Ear.visit(browser, base, { link });
   await ear.visitor.notice().getByText("as its author").or(ear.visitor.notice().getByRole("button"))
@@ -47,8 +48,8 @@ async function parts(browser, base) {
     await tab.click();
     assert.deepEqual(await misread(visitor.page), [], await tab.innerText());
   }
-  await visitor.page.evaluate(() => window.etcdscope.seek("back"));
-  await visitor.page.evaluate(() => window.etcdscope.seek(window.etcdscope.position().end - 3_000_000));
+  await api(visitor.page).seek("back");
+  await api(visitor.page).seek((await api(visitor.page).position()).end - 3_000_000);
   await visitor.page.locator('.time-bar[data-past="true"]').waitFor();
   assert.deepEqual(await misread(visitor.page), [], "in the past");
   await visitor.leave();

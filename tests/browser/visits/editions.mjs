@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 
+import { api } from "../api.mjs";
 import { Student } from "../lessons.mjs";
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
@@ -103,7 +104,7 @@ async function begunInFirstRelease(browser, base) {
 
 async function ddMatchesNativeBuild(browser, base) {
   const user = await Student.open(browser, base, { query: "&mode=workbench" });
-  await user.page.evaluate((script) => window.etcdscope.open(script), read("scripts/released/dd.txt"));
+  await api(user.page).open(read("scripts/released/dd.txt"));
   assert.equal(await user.hash(), read("scripts/editions.txt").match(/dd\.txt \w+ (\w+)/)[1]);
   await user.leave();
 }

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const WORDS = {
@@ -37,7 +38,7 @@ async function lostOnAPhone(browser, base, lang) {
   const words = WORDS[lang];
   const teacher = await Visitor.open(browser, base, { mode: "workbench", lang });
   await lose(teacher);
-  const link = await teacher.page.evaluate(() => window.etcdscope.link());
+  const link = await api(teacher.page).link();
   await teacher.leave();
 
   const student = await Visitor.open(browser, base, { mode: "workbench", lang, link, ...PHONE });

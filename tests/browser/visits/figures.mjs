@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 
+import { api } from "../api.mjs";
 import { violations } from "../axe.mjs";
 import { watchedPage } from "../browser.mjs";
 import { distPath } from "../build.mjs";
@@ -49,12 +50,11 @@ function drawnTexts(picture) {
 async function exportFigure(browser, base) {
   const author = await Learner.open(browser, base, { query: "&mode=playground&clock=manual" });
   const { page } = author;
-  for (const line of COMMANDS)
-    await page.evaluate(
-      (line) => window.etcdscope.exec(line, { shell: "shell 1" }).then(() => window.etcdscope.advance(300)),
-      line,
-    );
-  const hash = await page.evaluate(() => window.etcdscope.hash());
+  for (const line of COMMANDS) {
+    await api(page).exec(line, { shell: "shell 1" });
+    await api(page).advance(300);
+  }
+  const hash = await api(page).hash();
   await author.openPictureDialog();
   const choose = async (name, hasText) =>
     page
@@ -72,7 +72,7 @@ async function exportFigure(browser, base) {
     page.waitForEvent("download"),
     page.getByRole("link", { name: "Download the figure" }).click(),
   ]);
-  assert.equal(await page.evaluate(() => window.etcdscope.hash()), hash, "recording leaves the session as it was");
+  assert.equal(await api(page).hash(), hash, "recording leaves the session as it was");
   const html = readFileSync(await saved.path(), "utf8");
   await author.leave();
   return html;

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 
+import { api, apiReady } from "../api.mjs";
 import { watchedPage } from "../browser.mjs";
 import { Visitor } from "../visitor.mjs";
 
@@ -90,8 +91,8 @@ async function clicks(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.types("etcdctl put hello world", "OK");
-  const { end } = await page.evaluate(() => window.etcdscope.position());
-  await page.evaluate((at) => window.etcdscope.seek(at), end - 300_000);
+  const { end } = await api(page).position();
+  await api(page).seek(end - 300_000);
   await clicked(visitor, page.getByRole("button", { name: /^Back to now/ }), "the way back to now");
   for (const name of ["Pause", "Play", "Step", "Skip 5 s"]) {
     await clicked(visitor, visitor.button(name), name);
@@ -179,8 +180,8 @@ async function vanishing(browser, base) {
   const { page } = visitor;
   await visitor.types("etcdctl put hello world", "OK");
   for (const name of [/^Back to now/, /^Continue from here$/]) {
-    const { end } = await page.evaluate(() => window.etcdscope.position());
-    await page.evaluate((at) => window.etcdscope.seek(at), end - 300_000);
+    const { end } = await api(page).position();
+    await api(page).seek(end - 300_000);
     await page.getByRole("button", { name }).focus();
     await page.keyboard.press("Enter");
     await page.getByRole("button", { name }).waitFor({ state: "detached" });
@@ -357,16 +358,14 @@ async function frame(browser, base) {
   await page.goto(`${base}post`);
   const own = () => page.evaluate(() => document.activeElement.id);
   const inside = page.frames().find((it) => it.parentFrame());
-  await inside.waitForFunction(() => window.etcdscope !== undefined);
+  await apiReady(inside);
   const run = page.frameLocator("iframe").getByRole("button", { name: "Run etcdctl put hello world" });
   await run.waitFor();
   assert.equal(await own(), "own");
   // Whoever embeds it drives it: shells come and go, and the focus stays.
-  await inside.evaluate(async () => {
-    await window.etcdscope.exec("etcdctl put hello world");
-    await window.etcdscope.seek("back");
-    await window.etcdscope.seek();
-  });
+  await api(inside).exec("etcdctl put hello world");
+  await api(inside).seek("back");
+  await api(inside).seek();
   assert.equal(await own(), "own");
   await page.keyboard.type("mine");
   assert.equal(await page.inputValue("#own"), "mine");

@@ -1,7 +1,8 @@
-// The JSON gateway: `curl` at the prompt, and `window.etcdscope.fetch` for a page around.
+// The JSON gateway: `curl` at the prompt, and the JavaScript API's `fetch` for a page around.
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { Visitor } from "../visitor.mjs";
 
 /** YQ== is a, MQ== is 1. */
@@ -23,11 +24,11 @@ async function curl(browser, base) {
   assert.equal(watch.status, "holding");
   await visitor.exec("etcdctl put a 2");
   await visitor.advance(500);
-  const output = () => visitor.page.evaluate(() => window.etcdscope.output("w"));
+  const output = () => api(visitor.page).output("w");
   const lines = (await output()).stdout.trimEnd().split("\n").map((line) => JSON.parse(line).result);
   assert.equal(lines.length, 2);
   assert.equal(lines[1].events[0].kv.value, "Mg==");
-  await visitor.page.evaluate(() => window.etcdscope.interrupt("w"));
+  await api(visitor.page).interrupt("w");
   await visitor.advance(100);
   assert.equal((await output()).exitCode, 130);
   await visitor.leave();
@@ -37,7 +38,7 @@ async function fetches(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   const asked = await visitor.page.evaluate(async (put) => {
-    const { fetch } = window.etcdscope;
+    const { fetch } = await window.etcdscopeReady;
     const said = async (response) => ({
       isResponse: response instanceof Response,
       ok: response.ok,
@@ -70,7 +71,7 @@ async function streams(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await visitor.page.evaluate(async () => {
-    const { fetch } = window.etcdscope;
+    const { fetch } = await window.etcdscopeReady;
     const aborter = new AbortController();
     window.aborter = aborter;
     const body = '{"create_request":{"key":"YQ=="}}';
@@ -99,7 +100,7 @@ async function streams(browser, base) {
   await visitor.page.evaluate(() => window.aborter.abort());
   await visitor.page.waitForFunction(() => window.ended !== null);
   assert.equal(await visitor.page.evaluate(() => window.ended), "AbortError");
-  const { exitCode } = await visitor.page.evaluate(() => window.etcdscope.output("fetch"));
+  const { exitCode } = await api(visitor.page).output("fetch");
   assert.equal(exitCode, 130);
   await visitor.leave();
 }

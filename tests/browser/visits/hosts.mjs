@@ -5,20 +5,20 @@ import assert from "node:assert/strict";
 import { appendFileSync, cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
+import { api, apiReady } from "../api.mjs";
 import { watchedPage } from "../browser.mjs";
 import { distPath } from "../build.mjs";
 import { serveFaulty } from "../faulty-host.mjs";
 import { allowError, expectError } from "../page-errors.mjs";
 import { folder, host } from "../post.mjs";
 
-const stands = (page) => page.waitForFunction(() => window.etcdscope?.run);
-const put = (page) => page.evaluate(() => window.etcdscope.exec("etcdctl put hello world"));
+const put = (page) => api(page).exec("etcdctl put hello world");
 
 /** Walks some pages twice: from the host, and once it is gone. */
 async function walk(browser, server, visit) {
   const { page, context, troubles } = await watchedPage(browser, server.url, { mode: "workbench", serviceWorkers: "allow" });
   await page.goto(server.url);
-  await stands(page);
+  await apiReady(page);
   await page.evaluate(() => navigator.serviceWorker.ready);
   await visit(page);
   assert.deepEqual(troubles, []);
@@ -38,7 +38,7 @@ async function leads(browser) {
       assert.match(await page.locator("h1").first().innerText(), heading, path);
     }
     await page.goto(`${server.url}index.html?lang=en`);
-    await stands(page);
+    await apiReady(page);
   });
 }
 
@@ -50,11 +50,11 @@ async function wasm(browser) {
   const server = await host({ "/": distPath() }, octets);
   await walk(browser, server, async (page) => {
     await page.goto(`${server.url}?lesson=quorum&lang=en`);
-    await stands(page);
+    await apiReady(page);
     await page.getByTestId("step-1").waitFor();
     assert.equal((await put(page)).stdout, "OK\n");
-    await page.evaluate(() => etcdscope.exec("cat > a.go <<'EOF'\npackage main\nfunc main() { println(1+1) }\nEOF"));
-    assert.equal((await page.evaluate(() => etcdscope.exec("go run a.go"))).stderr, "2\n");
+    await api(page).exec("cat > a.go <<'EOF'\npackage main\nfunc main() { println(1+1) }\nEOF");
+    assert.equal((await api(page).exec("go run a.go")).stderr, "2\n");
     const stood = await page.evaluate(() => new Promise((done, failed) => {
       const worker = new Worker(window.etcdscopeWorker, { type: "module" });
       worker.onmessage = ({ data }) => done(data instanceof Uint8Array && "ready");
@@ -149,7 +149,7 @@ async function changedPages(browser) {
   const server = await host({ "/": site });
   await walk(browser, server, async (page) => {
     await page.goto(server.url);
-    await stands(page);
+    await apiReady(page);
     assert.equal((await put(page)).stdout, "OK\n");
   }).finally(() => rmSync(site, { recursive: true }));
 }

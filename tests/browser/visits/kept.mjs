@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
+import { api } from "../api.mjs";
 import { watchedPage } from "../browser.mjs";
 import { savedToDatabase } from "../my-work.mjs";
 import { Visitor } from "../visitor.mjs";
@@ -67,14 +68,11 @@ async function wholeVisit(browser, base) {
   await visitor.exec("sim back");
   await visitor.prompt().focus();
   await visitor.page.keyboard.type("etcdctl put half 'a li");
-  const before = await visitor.page.evaluate(() => [
-    etcdscope.hash(), JSON.stringify(etcdscope.position()), JSON.stringify(etcdscope.branches()),
-  ]);
+  const describe = () => Promise.all(["hash", "position", "branches"].map((method) => api(visitor.page)[method]()));
+  const before = await describe();
   await reload(visitor);
   await restored(visitor);
-  const after = await visitor.page.evaluate(() => [
-    etcdscope.hash(), JSON.stringify(etcdscope.position()), JSON.stringify(etcdscope.branches()),
-  ]);
+  const after = await describe();
   assert.deepEqual(after, before);
   assert.equal(await visitor.prompt().inputValue(), "etcdctl put half 'a li");
   await visitor.button(visitor.names.play).waitFor();
@@ -128,7 +126,7 @@ async function tabs(browser, base) {
 async function linked(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put whose link", "OK");
-  const link = await visitor.page.evaluate(() => etcdscope.link());
+  const link = await api(visitor.page).link();
   const other = await Visitor.open(browser, base, { mode: "workbench" });
   await other.types("etcdctl put whose mine", "OK");
   await kept(other, "whose mine");
@@ -217,7 +215,7 @@ async function goShell(browser, base) {
   await reload(visitor);
   await restored(visitor, "cli.Put");
   assert.equal(await visitor.hash(), before);
-  const link = await visitor.page.evaluate(() => etcdscope.link());
+  const link = await api(visitor.page).link();
   const other = await Visitor.open(browser, base, { mode: "workbench", query: new URL(link).hash });
   await other.button("Back to my session").waitFor();
   assert.equal(await other.hash(), before);

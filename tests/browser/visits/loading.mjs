@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { api, apiReady } from "../api.mjs";
 import { watchedPage } from "../browser.mjs";
 import { installTraps, serveFaulty, trapNow } from "../faulty-host.mjs";
 import { Learner } from "../learn.mjs";
@@ -17,8 +18,8 @@ const post = (body) => ({
 const FAILED_DOWNLOAD = /^(request failed|\d{3}|console error: Failed to load resource):.*\.wasm/;
 const BLOCK = "<etcd-scope><pre><code>etcdctl put a 1</code></pre></etcd-scope>";
 
-/** Runs `test` on a first visit, and checks that nothing blocked or threw. */
-async function visit(browser, faults, { query = "", pages, trapAt, blockingRequests = 0, ...options }, test) {
+/** Runs `test` on a first visit, and checks that nothing threw. */
+async function visit(browser, faults, { query = "", pages, trapAt, ...options }, test) {
   if (Object.keys(faults).length) allowError(FAILED_DOWNLOAD);
   const host = await serveFaulty(faults, pages);
   const { page, context } = await watchedPage(browser, host.url, {
@@ -31,13 +32,6 @@ async function visit(browser, faults, { query = "", pages, trapAt, blockingReque
   try {
     await page.goto(host.url + query, { waitUntil: "commit" });
     await test(page, host);
-    assert.equal(
-      await page
-        .frames()
-        .at(-1)
-        .evaluate(() => window.blockingRequests),
-      blockingRequests,
-    );
   } finally {
     await context.close();
     host.close();
@@ -58,8 +52,12 @@ const paste = async (page, text) => {
 async function shareLink(browser, base) {
   const { page, context } = await Learner.open(browser, base);
   for (const line of ["put city paris", "lease grant 90", "put owner me --lease=$LEASE", "get city"])
-    await page.evaluate((line) => window.etcdscope.exec(`etcdctl ${line}`), line);
-  return new URL(await page.evaluate(() => window.etcdscope.link()).finally(() => context.close())).hash;
+    await api(page).exec(`etcdctl ${line}`);
+  return new URL(
+    await api(page)
+      .link()
+      .finally(() => context.close()),
+  ).hash;
 }
 
 async function leaveLoadingLesson(browser, base) {
@@ -187,7 +185,7 @@ const inputWaitsInOrder = (browser) =>
     await type(page, "\ntr a-z A-Z <<END\nheredoc\nEND\necho unfinis");
     await page.keyboard.press("Escape");
     await page.getByRole("button", { name: "中文" }).click();
-    await page.evaluate(() => void (window.answer = window.etcdscope.exec("echo api")));
+    await page.evaluate(() => void (window.answer = window.etcdscopeReady.then((app) => app.exec("echo api"))));
     await page.getByText("Couldn't download the rest of etcdscope").waitFor();
     await page.getByRole("button", { name: "Retry" }).click();
     host.repair("rest");
@@ -237,38 +235,25 @@ const redeploy = (browser) =>
     await page.getByRole("button", { name: "Reload" }).click();
     await output(page, "PARIS");
     await page.waitForFunction(() => document.getElementById("command").value === "echo dra");
-    assert.equal(await page.evaluate(() => window.etcdscope.state().revision), 2);
+    assert.equal((await api(page).state()).revision, 2);
   });
 
-const synchronousApi = (browser) =>
-  visit(browser, { rest: ["stall"] }, { blockingRequests: 1 }, async (page) => {
-    await page.waitForResponse(/patch/);
-    await page.evaluate(() => window.etcdscope.exec("etcdctl put city paris"));
-    assert.equal(await page.evaluate(() => window.etcdscope.fork("other").branch), "other");
-    assert.equal(await page.evaluate(() => window.etcdscope.state().revision), 2);
-  });
-
-/** Chrome refuses to compile such a module synchronously, so a synchronous method must never have to. */
-const largeModule = (browser) =>
-  visit(browser, { rest: "stall", padding: 8 * 1024 * 1024 }, { query: PLAYGROUND }, async (page, host) => {
-    // The patches lead to the module as it was built, so only the plain file can be padded.
-    await page.route("**/*-patch.xz", (route) => route.fulfill({ status: 404 }));
-    const legacyProgram = async () => {
-      await page.waitForFunction(() => window.etcdscope?.fetch);
-      return page.evaluate(async () => {
-        window.importsUntilTrap = 1;
-        const { branch } = window.etcdscope.fork("other");
-        await window.etcdscope.exec("etcdctl put city paris");
-        const response = await window.etcdscope.fetch("/v3/kv/range", { method: "POST", body: '{"key":"Y2l0eQ=="}' });
-        return [branch, window.etcdscope.state().revision, atob((await response.json()).kvs[0].value)];
-      });
-    };
-    const download = await page.waitForResponse(/_bg\.wasm$/);
-    assert.ok(Number(download.headers()["content-length"]) > 8 * 1024 * 1024);
-    // The promise does not wait for the complete module, but the legacy signal does.
-    assert.equal(await page.evaluate(() => window.etcdscopeReady.then(() => "fetch" in window.etcdscope)), false);
+const apiWaitsForCode = (browser) =>
+  visit(browser, { rest: "stall" }, { query: PLAYGROUND }, async (page, host) => {
+    // The promise does not wait for the complete module.
+    await apiReady(page);
+    await trapNow(page);
+    const forked = api(page).fork("other");
+    await page.getByText(WAITING).waitFor();
     host.repair("rest");
-    assert.deepEqual(await legacyProgram(), ["other", 2, "paris"]);
+    assert.equal((await forked).branch, "other");
+    await api(page).exec("etcdctl put city paris");
+    const value = await page.evaluate(async () => {
+      const { fetch } = await window.etcdscopeReady;
+      const response = await fetch("/v3/kv/range", { method: "POST", body: '{"key":"Y2l0eQ=="}' });
+      return atob((await response.json()).kvs[0].value);
+    });
+    assert.equal(value, "paris");
   });
 
 /** Types, pastes and clicks at random while the app traps at random. Every put must arrive once, in order. */
@@ -302,7 +287,7 @@ const randomInput = (firstSeed, count) => async (browser) => {
       }
       await type(page, "echo all done\n");
       await output(page, "all done");
-      const { stdout } = await page.evaluate(() => window.etcdscope.exec("etcdctl get key --prefix -w json"));
+      const { stdout } = await api(page).exec("etcdctl get key --prefix -w json");
       assert.deepEqual(
         JSON.parse(stdout).kvs.map((kv) => [atob(kv.key), kv.mod_revision]),
         keys.map((key, index) => [key, index + 2]),
@@ -356,7 +341,7 @@ const blockOffline = (browser) =>
   visit(browser, {}, post(BLOCK), async (page) => {
     const run = page.getByRole("button", { name: "Run" });
     expectError(/ERR_INTERNET_DISCONNECTED|Failed to fetch/);
-    for (const unreachable of [/blocks[\w-]*\.js/, /\?at=/, /\.wasm/]) {
+    for (const unreachable of [/blocks[\w-]*\.js/, /[?&]at=/, /\.wasm/]) {
       await page.route(unreachable, (route) => route.abort("internetdisconnected"));
       await run.click();
       await page.locator("etcd-scope:has([aria-busy=false]) [role=alert]").getByText("Check your connection").waitFor();
@@ -386,8 +371,7 @@ export const visits = [
   ["loading: a stalled download is retried", stallIsRetried, full],
   ["loading: a share link survives failed requests, and keeps what is typed", typingWhileLinkLoads],
   ["loading: after a redeploy, a reload keeps the session and the waiting command", redeploy],
-  ["loading: a synchronous API method blocks, and returns its result", synchronousApi, full],
-  ["loading: a module over 8 MiB loads, and works with the legacy API", largeModule],
+  ["loading: an API method waits for missing code, and the page stays responsive", apiWaitsForCode],
   ["loading: random input is neither lost nor repeated", randomInput(1, 2), { replay: true }],
   ["loading: more random input is neither lost nor repeated", randomInput(3, 12), { ...full, replay: true }],
   ["loading: a lesson shows its first screen before the app", lessonScreen],

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { codeEditor } from "../editor.mjs";
 import { violations } from "../axe.mjs";
 import { Student } from "../lessons.mjs";
@@ -38,7 +39,7 @@ const losesNothing = (seed, rounds) => async (browser, base) => {
     (page) => page.reload(),
     async (page) => {
       await visit(page, "mode=playground");
-      await page.evaluate((line) => window.etcdscope.exec(line), `etcdctl put ${mark()} 1`);
+      await api(page).exec(`etcdctl put ${mark()} 1`);
       await page.getByRole("button", { name: "Start over" }).click();
       await visit(page, "editor=session");
     },

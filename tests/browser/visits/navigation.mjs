@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { violations } from "../axe.mjs";
 import { Student } from "../lessons.mjs";
 
@@ -74,7 +75,7 @@ async function links(browser, base) {
 async function backToSharedSession(browser, base) {
   const author = await Student.open(browser, base);
   await author.exec("etcdctl put shared 1");
-  const link = await author.page.evaluate(() => window.etcdscope.link());
+  const link = await api(author.page).link();
   await author.leave();
   const user = await Student.open(browser, base, { query: new URL(link).hash });
   await user.health("revision", /r2$/);
@@ -126,7 +127,7 @@ async function runLinkOnSlowDevice(browser, base) {
     await user.page.reload();
     await user.loaded();
     // `run` waits for the restore, and simulated time passes for any command that is running.
-    await user.page.evaluate(() => window.etcdscope.run("sleep 1"));
+    await api(user.page).run("sleep 1");
     assert.equal((await user.state()).revision, 3);
   };
   // The app has not marked the history entry yet.

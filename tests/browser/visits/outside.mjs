@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 
+import { api } from "../api.mjs";
 import { distPath } from "../build.mjs";
 import { allowError } from "../page-errors.mjs";
 import { nativeBinary } from "../tools.mjs";
@@ -11,8 +12,8 @@ import { Visitor } from "../visitor.mjs";
 
 /** The program with free ports: where its members, its control and its page are. */
 export async function served() {
-  const free = ["--ports=0,0,0", "--control=0", "--page=0"];
-  const child = spawn(nativeBinary("etcdscope-serve"), [...free, `--files=${distPath()}`]);
+  const free = ["--ports=0,0,0", "--control-port=0", "--app-port=0"];
+  const child = spawn(nativeBinary("etcdscope-serve"), [...free, `--app-dir=${distPath()}`]);
   process.once("exit", () => child.kill());
   const addresses = [];
   for await (const line of createInterface(child.stdout)) {
@@ -58,10 +59,10 @@ async function outside(browser) {
   await visitor.page.keyboard.press("Escape");
 
   // Whoever looks at the past finds no member at home; the present has them again.
-  await visitor.page.evaluate(() => window.etcdscope.seek(1000));
+  await api(visitor.page).seek(1000);
   const refused = () => fetch(`${members[0]}/version`).then(() => false, () => true);
   await visitor.until(refused, "the past answers");
-  await visitor.page.evaluate(() => window.etcdscope.seek());
+  await api(visitor.page).seek();
   await visitor.until(async () => !(await refused()), "the present doesn't answer");
   assert.equal((await post(members[0], "kv/range", { key: "YQ==" })).kvs[0].value, "Mg==");
 
@@ -74,7 +75,7 @@ async function outside(browser) {
   // A watch ends with its client, so the next command can run.
   const client = new AbortController();
   const watch = fetch(control, { method: "POST", body: "etcdctl watch a", signal: client.signal });
-  await visitor.page.waitForFunction(() => window.etcdscope.output("control")?.status === "holding");
+  await visitor.until(async () => (await api(visitor.page).output("control"))?.status === "holding", "the watch does not start");
   client.abort();
   await assert.rejects(watch);
   const said = await fetch(control, { method: "POST", body: "sim kill infra1" });

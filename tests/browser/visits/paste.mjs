@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const ENGLISH = `Write a key, then read it:
@@ -201,13 +202,13 @@ const blockByBlock = (isPasted) => async (browser, base) => {
       await visitor.page.locator("#run-lines:focus").waitFor();
       skipped.push(...await visitor.byTestId("paste-skipped").locator("li").allInnerTexts());
       await visitor.page.keyboard.press("Enter");
-      await visitor.page.waitForFunction(() => window.etcdscope.output("shell 1")?.status === "holding");
+      await visitor.until(async () => (await api(visitor.page).output("shell 1"))?.status === "holding", "the command does not start");
     } else {
-      skipped.push(...await visitor.page.evaluate(async (text) => (await window.etcdscope.run(text)).skipped ?? [], block));
+      skipped.push(...await visitor.page.evaluate(async (text) => (await (await window.etcdscopeReady).run(text)).skipped ?? [], block));
     }
   }
   await visitor.health("revision", /r4$/);
-  const read = await visitor.page.evaluate(() => window.etcdscope.exec("etcdctl get seat/ --prefix", { shell: "test" }));
+  const read = await api(visitor.page).exec("etcdctl get seat/ --prefix", { shell: "test" });
   assert.equal(read.stdout, "seat/2\nlee\n");
   assert.deepEqual(skipped, ["$ systemctl status etcd"]);
   await visitor.leave();

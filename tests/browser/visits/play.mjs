@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 
+import { api } from "../api.mjs";
 import { ROOT } from "../browser.mjs";
 import { savedToDatabase } from "../my-work.mjs";
 import { Visitor } from "../visitor.mjs";
@@ -17,9 +18,9 @@ const OTHER = { ...FILE, name: "plain-3.6.db", buffer: unpacked("plain-3.6.db") 
 
 /** What the viewer's button does. */
 const play = (visitor, { name, buffer }) => visitor.page.evaluate(
-  ([name, text]) => {
+  async ([name, text]) => {
     const bytes = Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
-    return window.etcdscope.play(new File([bytes], name));
+    return (await window.etcdscopeReady).play(new File([bytes], name));
   },
   [name, buffer.toString("base64")],
 );
@@ -39,7 +40,7 @@ async function changed(browser, base) {
 
 async function reload(browser, base) {
   const visitor = await changed(browser, base);
-  const hash = () => visitor.page.evaluate(() => etcdscope.exec("etcdctl get '' --prefix -w json"));
+  const hash = () => api(visitor.page).exec("etcdctl get '' --prefix -w json");
   const { stdout } = await hash();
   await savedToDatabase(visitor.page, "/orders/1 changed");
   const bytes = JSON.stringify(await visitor.context.storageState({ indexedDB: true })).length;
@@ -61,7 +62,7 @@ async function reload(browser, base) {
 async function elsewhere(browser, base) {
   const visitor = await changed(browser, base);
   await visitor.pause();
-  const link = await visitor.page.evaluate(() => window.etcdscope.link());
+  const link = await api(visitor.page).link();
   assert.ok(link.length < 1_000, `${link.length} characters: nothing of the file`);
   const other = await Visitor.open(browser, base, { mode: "workbench", link });
   await asked(other).waitFor();

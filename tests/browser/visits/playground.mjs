@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { Learner } from "../learn.mjs";
 
 const isWorkbench = (learner) => learner.page.locator("html[data-mode=workbench] .learn").waitFor();
@@ -16,8 +17,11 @@ async function throughTheApi(browser, base) {
   for (const id of [...health, "node-infra1", "rev-2-0", `lease-${lease}`, "shell-shell 1", "store"]) {
     await learner.byTestId(id).waitFor();
   }
-  const before = await learner.page.evaluate(() => window.etcdscope.position().end);
-  await learner.page.waitForFunction((time) => window.etcdscope.position().end > time + 200_000, before);
+  const before = (await api(learner.page).position()).end;
+  await learner.until(
+    async () => (await api(learner.page).position()).end > before + 200_000,
+    "the clock does not run",
+  );
 
   await learner.exec("sim isolate infra1");
   await learner.exec("etcdctl put hello lost");
@@ -73,7 +77,7 @@ async function olderAddresses(browser, base) {
   const { page } = learner;
   await isWorkbench(learner);
   await learner.exec("etcdctl put old 1");
-  const link = await page.evaluate(() => window.etcdscope.link());
+  const link = await api(page).link();
   // A session was stored, but no mode: that is how earlier versions left the browser.
   await page.goto(base);
   await isWorkbench(learner);
@@ -150,7 +154,7 @@ async function watchInTour(browser, base) {
 
 async function startingLock(browser, base) {
   const learner = await openPlayground(browser, base);
-  await learner.button("Pause time").click();
+  await learner.button("Pause").click();
   await learner.enter("lock job", "lock");
   await learner.enter("echo not queued", /^not queued$/);
   await learner.leave();

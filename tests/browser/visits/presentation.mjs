@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { violations } from "../axe.mjs";
 import { Presenter } from "../presenter.mjs";
 import { Visitor } from "../visitor.mjs";
@@ -65,7 +66,7 @@ async function fromWorkbench(browser, base) {
   await visitor.page.getByRole("menuitem", { name: /^Present/ }).click();
   const name = visitor.page.locator(".learn .learn-name", { hasText: "infra1" });
   assert.ok((await name.boundingBox()).height >= 24);
-  assert.doesNotMatch(await visitor.page.evaluate(() => window.etcdscope.link()), /present/);
+  assert.doesNotMatch(await api(visitor.page).link(), /present/);
   await visitor.byTestId("node-infra2").click();
   const action = await visitor.page.getByRole("menuitem", { name: /^Kill/ }).first().boundingBox();
   assert.ok(action.y + action.height <= LARGE.height, "the member's actions are off the screen");
@@ -73,12 +74,6 @@ async function fromWorkbench(browser, base) {
   await visitor.button("Exit presentation").click();
   await visitor.types("etcdctl get price", "price", "11");
   await visitor.button("Menu").waitFor();
-
-  // Earlier versions stored the mode with the Workbench's panels.
-  await visitor.page.evaluate(() => localStorage.setItem("etcdscope.panels", "time lecture "));
-  await visitor.page.reload();
-  await visitor.button("Exit presentation").waitFor();
-  assert.equal(await visitor.page.evaluate(() => localStorage.getItem("etcdscope.panels")), "time ");
   await visitor.leave();
 }
 

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
+import { api } from "../api.mjs";
 import { codeEditor } from "../editor.mjs";
 import { ROOT } from "../browser.mjs";
 import { Visitor } from "../visitor.mjs";
@@ -26,7 +27,7 @@ async function runs(browser, base) {
 
   // The link brings the program, and what it did.
   await visitor.pause();
-  const [hash, link] = [await visitor.hash(), await visitor.page.evaluate(() => window.etcdscope.link())];
+  const [hash, link] = [await visitor.hash(), await api(visitor.page).link()];
   const other = await Visitor.open(browser, base, { mode: "workbench", link });
   await other.until(async () => (await other.hash()) === hash, "another hash behind the link");
   await other.leave();
@@ -238,7 +239,7 @@ async function instances(browser, base) {
     if (nth) await visitor.until(async () => (await runs.count()) === nth + 1, `${name} doesn't run`);
   }
   // A service has no answer that one could jump to.
-  await page.evaluate(() => window.etcdscope.advance(20_000));
+  await api(page).advance(20_000);
   assert.equal(await visitor.button("Jump to the response").count(), 0);
   const second = runs.filter({ hasText: / b$/ });
   await second.click();

@@ -24,8 +24,7 @@ async function found(visitor, ...ids) {
 
 async function named(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench", lang: "zh", query: "&theme=light" });
-  await visitor.page.waitForFunction(() => window.etcdscope.fetch);
-  const kinds = (names) => names.filter((it) => typeof window.etcdscope[it] !== "function");
+  const kinds = (names) => window.etcdscopeReady.then((app) => names.filter((it) => typeof app[it] !== "function"));
   assert.deepEqual(await visitor.page.evaluate(kinds, METHODS), []);
   const root = await visitor.page.locator("html").evaluate((it) => [it.lang, it.dataset.theme]);
   assert.deepEqual(root, ["zh-CN", "light"]);

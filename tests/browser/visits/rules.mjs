@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 
+import { api } from "../api.mjs";
 import { ROOT } from "../browser.mjs";
 import { Visitor } from "../visitor.mjs";
 
@@ -48,10 +49,10 @@ async function forgotten(browser, base) {
   await visitor.until(
     async () => /Disabled rules: check-log-match/.test(await share.innerText()),
     "the dialog does not say that it shares no etcd");
-  const link = await visitor.page.evaluate(() => window.etcdscope.link());
+  const link = await api(visitor.page).link();
   await visitor.page.keyboard.press("Escape");
   const other = await Visitor.open(browser, base, { mode: "workbench", lang: "zh" });
-  await other.page.evaluate((it) => window.etcdscope.open(it), link);
+  await api(other.page).open(link);
   assert.match(await strip(other).innerText(), /集群的行为已与 etcd 不同。已禁用的规则：check-log-match。/);
   await other.leave();
   await visitor.leave();
@@ -69,7 +70,7 @@ async function judged(browser, base) {
   await visitor.page.keyboard.press("Escape");
   // A counterexample that the search found once breaks the same property here, without being asked.
   const counterexample = readFileSync(join(ROOT, "tests/scripts/mutants/check-log-match.script"), "utf8");
-  await visitor.page.evaluate((it) => window.etcdscope.open(it), counterexample);
+  await api(visitor.page).open(counterexample);
   const said = strip(visitor).locator(".verdict");
   await visitor.until(
     async () => /Invariant violated at \d+\.\d+: /.test(await said.innerText()), "nobody says what broke");

@@ -6,6 +6,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
+import { api } from "../api.mjs";
 import { ROOT } from "../browser.mjs";
 import { nativeBinary } from "../tools.mjs";
 import { Visitor } from "../visitor.mjs";
@@ -34,7 +35,7 @@ async function linkAndBack(browser, base) {
   assert.match(await dialog.innerText(), /2 commands, 1 branch\. Current time: \d+:\d\d\.\d+\. \d+ characters\./);
   await visitor.button("Copy link").click();
   await visitor.page.waitForURL(link);
-  assert.equal(await visitor.page.evaluate(() => window.etcdscope.link()), link);
+  assert.equal(await api(visitor.page).link(), link);
   await visitor.page.keyboard.press("Escape");
 
   const other = await Visitor.open(browser, base, { mode: "workbench" });
@@ -81,7 +82,7 @@ async function frozen(browser, base) {
   assert.equal(await moment(), first, "the moment moved on");
   const shared = await field.inputValue();
   const other = await Visitor.open(browser, base, { mode: "workbench" });
-  await other.page.evaluate((it) => etcdscope.open(it), shared);
+  await api(other.page).open(shared);
   assert.match(await notice(other), /which one\?/);
   assert.ok((await other.state()).time <= time, "the link shows a later moment");
   await other.leave();
@@ -114,9 +115,9 @@ async function takenAway(browser, base) {
 async function damaged(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await shared(visitor);
-  const [hash, link] = [await visitor.hash(), await visitor.page.evaluate(() => etcdscope.link())];
+  const [hash, link] = [await visitor.hash(), await api(visitor.page).link()];
   const fails = (address) => visitor.page.evaluate(
-    (it) => window.etcdscope.open(it).then(() => "opened", (error) => error.message), address);
+    async (it) => (await window.etcdscopeReady).open(it).then(() => "opened", (error) => error.message), address);
   for (const [address, wanted, said] of [
     ["#v9,AAAA", /version 9/, /format v9/],
     ["#v1,A*", /truncated or corrupt: invalid encoding/, /incomplete or corrupted/],

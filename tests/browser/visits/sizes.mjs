@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { launchWithFont, watchedPage } from "../browser.mjs";
 import { Visitor } from "../visitor.mjs";
 
@@ -17,7 +18,7 @@ const PANELS = ["Console", "Cluster", "Log", "Inspector", "Time"];
 const ITEMS = { Cluster: "logs", Log: "logs", Inspector: "tab-leases", Time: "tab-time" };
 
 /** Runs in the page: what is wrong with what shows, in words. */
-function look() {
+async function look() {
   const width = window.innerWidth;
   // Enlarged four times, a window has no room for a whole panel: one scrolls to it.
   const { scrollHeight } = document.documentElement;
@@ -46,7 +47,7 @@ function look() {
     return found.length >= least && found.every((it) => !it.cut);
   };
   const high = (selector, least) => all(selector).some((it) => it.getBoundingClientRect().height >= least);
-  const members = window.etcdscope.state().members.length;
+  const members = (await (await window.etcdscopeReady).state()).members.length;
   const panels = {
     Cluster: whole(".member-hit", members) && whole(".member-name", members),
     Log: whole(".log tbody th", members) && whole(".log .log-cell", members),
@@ -112,7 +113,7 @@ async function everySize(browser, base, sizes, query = "") {
   await visitor.exec("sim kill infra3");
   await visitor.advance(200);
   await at("used");
-  await visitor.page.evaluate(() => window.etcdscope.seek("back"));
+  await api(visitor.page).seek("back");
   await at("in the past");
   await visitor.leave();
 }
@@ -289,15 +290,15 @@ async function labels(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.pause();
-  const position = async () => (await page.evaluate(() => window.etcdscope.position())).end;
+  const position = async () => (await api(page).position()).end;
   const start = await position();
   await visitor.exec("etcdctl put hello world");
   const put = await position();
   // Whoever leads dies: the others ask each other and it for their votes.
   await visitor.exec(`sim kill ${(await visitor.health("leader")).match(/infra\d/)[0]}`);
   await visitor.advance(3_000);
-  const term = () => page.evaluate(() => window.etcdscope.state().term);
-  const seek = (at) => page.evaluate((at) => window.etcdscope.seek(at), at);
+  const term = async () => (await api(page).state()).term;
+  const seek = (at) => api(page).seek(at);
   let [before, votes] = [put, await position()];
   const next = await term();
   while (votes - before > 1_000) {
@@ -383,8 +384,8 @@ async function now(browser, base) {
   await sender.pause();
   await sender.exec("etcdctl put hello world");
   await sender.advance(20_000);
-  await sender.page.evaluate(() => window.etcdscope.seek(2_000_000));
-  const link = await sender.page.evaluate(() => window.etcdscope.link());
+  await api(sender.page).seek(2_000_000);
+  const link = await api(sender.page).link();
   await sender.leave();
   const watched = await watchedPage(browser, base, { mode: "workbench" });
   const visitor = new Visitor(watched, "en", base);
@@ -418,11 +419,11 @@ async function nowAlone(browser, base) {
   });
   let seen = 0;
   for (let step = 0; step < 24; step += 1) {
-    await page.evaluate(() => window.etcdscope.seek());
+    await api(page).seek();
     await visitor.advance(1_307);
-    const { end } = await page.evaluate(() => window.etcdscope.position());
+    const { end } = await api(page).position();
     for (const back of [4_000_000, 15_000_000, 60_000_000]) {
-      await page.evaluate((at) => window.etcdscope.seek(at), end - back);
+      await api(page).seek(end - back);
       await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
       const [shows, labels] = await over();
       seen += shows;

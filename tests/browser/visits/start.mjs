@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { apiReady } from "../api.mjs";
 import { watchedPage } from "../browser.mjs";
 import { allowError, expectError } from "../page-errors.mjs";
 import { Visitor } from "../visitor.mjs";
@@ -68,7 +69,7 @@ async function dropped(browser, base) {
 async function stopped(browser, base) {
   const { page, context } = await watchedPage(browser, base, { mode: "workbench" });
   await page.goto(`${base}?lang=en`);
-  await page.waitForFunction(() => window.etcdscope);
+  await apiReady(page);
   expectError(/^page error: unreachable/);
   await page.evaluate(() => {
     globalThis.etcdscopeStopped = "panicked at src/x.rs: what went wrong";

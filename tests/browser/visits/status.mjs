@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { Visitor } from "../visitor.mjs";
 
 /** The sentence, without what only keeps a place for later. */
@@ -85,14 +86,14 @@ async function pastLink(visitor) {
   await visitor.types("etcdctl put k v", "OK");
   await visitor.advance(3_000);
   await visitor.pause();
-  await visitor.page.evaluate(() => etcdscope.seek(etcdscope.position().end - 2_000_000));
-  return visitor.page.evaluate(() => etcdscope.link());
+  await api(visitor.page).seek((await api(visitor.page).position()).end - 2_000_000);
+  return api(visitor.page).link();
 }
 
 async function hide(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const link = await pastLink(visitor);
-  await visitor.page.evaluate((it) => etcdscope.open(it), link);
+  await api(visitor.page).open(link);
   const notice = visitor.notice();
   const panel = () => visitor.byTestId("terminal").boundingBox();
   await visitor.button("Hide").waitFor();
@@ -102,7 +103,7 @@ async function hide(browser, base) {
   assert.deepEqual(await panel(), before, "all jumped up under the pointer");
   await visitor.page.mouse.move(700, 400);
   await notice.waitFor({ state: "hidden", timeout: 5_000 });
-  await visitor.page.evaluate(() => etcdscope.advance(500));
+  await api(visitor.page).advance(500);
   assert.ok(!(await notice.isVisible()), "it came back");
   await visitor.page.reload();
   await visitor.settled();

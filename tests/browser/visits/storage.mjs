@@ -77,8 +77,8 @@ const way = (lang, options = {}) => async (browser, base) => {
   // Of a stream, what came last.
   const granted = await visitor.exec("lease grant 60");
   const follower = "--endpoints=127.0.0.1:22379,127.0.0.1:2379";
-  const start = (line, shell) => visitor.page.evaluate(([line, shell]) => {
-    void window.etcdscope.exec(line, { shell });
+  const start = (line, shell) => visitor.page.evaluate(async ([line, shell]) => {
+    void (await window.etcdscopeReady).exec(line, { shell });
   }, [line, shell]);
   await start(`lease keep-alive ${granted.stdout.split(" ")[1]} ${follower}`, "keeper");
   await shown.getByText(words.renewed).waitFor();

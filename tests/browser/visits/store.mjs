@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
 
+import { api } from "../api.mjs";
 import { illegibleText } from "../legibility.mjs";
 import { Visitor } from "../visitor.mjs";
 
@@ -279,7 +280,7 @@ async function outcomes(browser, base) {
 
   const { time } = await visitor.state();
   await visitor.advance(20_000);
-  await page.evaluate((to) => window.etcdscope.seek(to), time);
+  await api(page).seek(time);
   await becomes(visitor, texts(page.locator(".store-now-text")), ["past"]);
   await visitor.leave();
 }

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const WORDS = {
@@ -40,7 +41,7 @@ class Traveller {
 
   /** The playhead in microseconds, and the events before it. */
   at() {
-    return this.page.evaluate(() => window.etcdscope.position());
+    return api(this.page).position();
   }
 
   press(key) {

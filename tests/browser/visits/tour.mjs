@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { violations } from "../axe.mjs";
 import { Learner } from "../learn.mjs";
 import { illegibleText } from "../legibility.mjs";
@@ -66,7 +67,7 @@ async function firstWrite(browser, base) {
   ]);
   await learner.byTestId("rev-2-0").waitFor();
   // Time waits for the reader.
-  const now = () => learner.page.evaluate(() => window.etcdscope.position().end);
+  const now = async () => (await api(learner.page).position()).end;
   const before = await now();
   await learner.keepDrawing(300);
   assert.equal(await now(), before);

@@ -3,11 +3,12 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { Visitor } from "../visitor.mjs";
 
 async function revision(visitor) {
   // The status bar is redrawn a few frames after the terminal.
-  const latest = await visitor.page.evaluate(() => window.etcdscope.state().revision);
+  const latest = (await api(visitor.page).state()).revision;
   await visitor.health("revision", new RegExp(`\\D${latest}$`));
   return latest;
 }

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 
+import { api } from "../api.mjs";
 import { LATEST_RELEASE, fillStorage } from "../recordings.mjs";
 import { Visitor } from "../visitor.mjs";
 
@@ -12,7 +13,7 @@ const opens = (file) => async (browser, base) => {
   const { hash, fragment, ...storage } = JSON.parse(readFileSync(new URL(file, RECORDINGS), "utf8"));
   const assertLesson = async (user) => {
     await user.page.locator("[data-testid=step-1][data-state=done]").waitFor();
-    assert.equal(await user.page.evaluate(() => window.etcdscope.hash()), hash);
+    assert.equal(await api(user.page).hash(), hash);
     assert.equal((await user.exec("cat note")).stdout, "mine\n");
   };
 

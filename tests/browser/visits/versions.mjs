@@ -7,6 +7,7 @@ import { cpSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, wri
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
+import { api } from "../api.mjs";
 import { distPath } from "../build.mjs";
 import { host } from "../post.mjs";
 
@@ -48,11 +49,11 @@ async function versions(browser) {
   const page = await context.newPage();
   const load = async () => {
     await page.goto(`${site.url}x/`);
-    await page.waitForFunction(() => window.etcdscope?.run || document.querySelector(".boot[role=alert]"));
+    await page.waitForFunction(() => document.querySelector("[data-boot=stands], .boot[role=alert]"));
   };
   const stands = async (mark) => {
     assert.deepEqual(await marks(page), [mark]);
-    const put = await page.evaluate(() => window.etcdscope.exec("etcdctl put hello world"));
+    const put = await api(page).exec("etcdctl put hello world");
     assert.equal(put.stdout, "OK\n");
   };
   const isKept = (mark) => page.waitForFunction(async (mark) => {

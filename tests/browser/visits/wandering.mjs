@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { api } from "../api.mjs";
 import { Student } from "../lessons.mjs";
 import { dice } from "../random.mjs";
 
@@ -34,7 +35,7 @@ async function detours(browser, base) {
   }
   await student.page.reload();
   await student.finishStep();
-  assert.equal((await student.page.evaluate(() => window.etcdscope.branches())).match(/forked from/g).length, count);
+  assert.equal((await api(student.page).branches()).match(/forked from/g).length, count);
   await student.leave();
 }
 

@@ -23,9 +23,9 @@ const shown = (lang, options = {}) => async (browser, base) => {
 
   await visitor.exec("put job/1 wash");
   await visitor.exec("put job/2 paint");
-  await page.evaluate(() => {
-    void window.etcdscope.exec("watch job/ --prefix --rev=2", { shell: "near" });
-    void window.etcdscope.exec("watch job/2 --endpoints=127.0.0.1:32379", { shell: "far" });
+  await page.evaluate(async () => {
+    void (await window.etcdscopeReady).exec("watch job/ --prefix --rev=2", { shell: "near" });
+    void (await window.etcdscopeReady).exec("watch job/2 --endpoints=127.0.0.1:32379", { shell: "far" });
   });
   const watchers = visitor.byTestId("watchers").locator(".watcher");
   await visitor.until(async () => (await watchers.count()) === 2, "two watchers are shown");

@@ -8,6 +8,7 @@ import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { serve } from "../../../scripts/server.mjs";
+import { api } from "../../browser/api.mjs";
 import { launch } from "../../browser/browser.mjs";
 import { codeEditor } from "../../browser/editor.mjs";
 import { Student } from "../../browser/lessons.mjs";
@@ -61,17 +62,13 @@ async function copy(user, label) {
 
 /** Gives an input between two simultaneous events, so that its line in the script has an event count. */
 async function inputBetweenEvents(user, line) {
-  await user.page.evaluate(async (line) => {
-    const { etcdscope } = window;
-    await etcdscope.exec("true", { shell: "writer" });
-    await etcdscope.exec("true", { shell: "reader" });
-    etcdscope.type("writer", "sleep 1\n");
-    etcdscope.type("reader", "sleep 1\n");
-    const isWaiting = (shell) => etcdscope.output(shell).status === "running";
-    for (let steps = 0; steps < 1000 && isWaiting("writer") && isWaiting("reader"); steps += 1)
-      await etcdscope.exec("sim step");
-    await etcdscope.exec(line);
-  }, line);
+  const app = api(user.page);
+  for (const shell of ["writer", "reader"]) await app.exec("true", { shell });
+  for (const shell of ["writer", "reader"]) await app.type(shell, "sleep 1\n");
+  const isWaiting = async (shell) => (await app.output(shell)).status === "running";
+  for (let steps = 0; steps < 1000 && (await isWaiting("writer")) && (await isWaiting("reader")); steps += 1)
+    await app.exec("sim step");
+  await app.exec(line);
 }
 
 /** A session with a lease, a file, faults, two branches, a question and a playhead in the past. */
@@ -81,15 +78,16 @@ async function session() {
   await run(user, `etcdctl put 租约 "a b" --lease=$(etcdctl lease grant 600 | cut -d' ' -f2); echo mine > note`);
   await page.getByRole("button", { name: /^Pause( time)?$/ }).click();
   await inputBetweenEvents(user, "etcdctl put between events");
-  const fork = await page.evaluate(() => window.etcdscope.position());
+  const fork = await api(page).position();
   await run(user, "sim kill infra3; etcdctl put branch main; etcdctl del between; etcdctl compact 3");
   const main = await outcomeOf(page);
-  await page.evaluate((fork) => [window.etcdscope.seek(fork), window.etcdscope.fork("other")], fork);
+  await api(page).seek(fork);
+  await api(page).fork("other");
   await run(user, "etcdctl put branch other");
-  const playhead = await page.evaluate(() => window.etcdscope.position());
+  const playhead = await api(page).position();
   await run(user, "etcdctl put file $(cat note)");
   const other = await outcomeOf(page);
-  await page.evaluate((playhead) => window.etcdscope.seek(playhead), playhead);
+  await api(page).seek(playhead);
   saveLines("session.outcome", [...(await outcomeOf(page)), "", ...main, "", ...other]);
 
   await user.button("Share").click();

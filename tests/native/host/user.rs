@@ -161,7 +161,7 @@ impl User {
         lines.iter().flat_map(|line| [&line.text, "\n"]).collect()
     }
 
-    /// Runs a command as `window.etcdscope.exec` does, which advances even a paused clock.
+    /// Runs a command as the JavaScript API's `exec` does, which advances even a paused clock.
     #[track_caller]
     pub(super) fn call_api(&self, line: &str) -> Report {
         let ticket = self.exec("api", line, None).expect("a shell is opened");

@@ -61,7 +61,7 @@ pub(crate) fn SendButtons(props: &Props) -> Html {
             let pending = PendingCopy::start();
             spawn_local(async move {
                 let link = if wants_link { link(&props).await } else { None };
-                // An old browser cannot compress a link, but the text does as well.
+                // If the work is too long for a link, the grade book also takes the text.
                 let (text, done) = link
                     .map_or((props.text, words.teaching().text_copied), |link| {
                         (link, words.sheet().copied)

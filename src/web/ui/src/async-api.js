@@ -1,6 +1,5 @@
-// `window.etcdscopeReady`: a promise of the JavaScript API in its conventional form. Every method returns
-// a promise, never blocks the page, and rejects on failure. `window.etcdscope` has the same methods, with
-// the results that they were released with. See docs/javascript-api.md.
+// `window.etcdscopeReady`: a promise of the JavaScript API. Every method returns a promise, never blocks
+// the page, and rejects on failure. See docs/javascript-api.md.
 
 /** @typedef {Record<string, (...args: any[]) => any>} Api */
 
@@ -11,19 +10,28 @@ const isSeekTarget = (target) =>
   (Number.isFinite(target?.time) && Number.isFinite(target?.events));
 
 /**
- * @param {Api} api The app's methods. While the app is loading, each of them may return a promise.
- * @param {Api[string]} fetch The gateway's `fetch`, which `api` gets only when the app has finished loading.
+ * Takes the methods that the app has left on the window when it started (bridge/mod.rs). They return an `Error`
+ * instead of throwing it. While the app is loading, each of them may return a promise.
  * @returns {Api}
  */
-export function asyncApi(api, fetch) {
+export function takeBridge() {
+  const bridge = Reflect.get(window, "etcdscopeBridge");
+  Reflect.deleteProperty(window, "etcdscopeBridge");
+  return bridge;
+}
+
+/**
+ * @param {Api} bridge
+ * @param {Api[string]} fetch The gateway's `fetch`.
+ * @returns {Api}
+ */
+export function asyncApi(bridge, fetch) {
   /** @type {Api} */
   const methods = {
-    ...api,
-    exec: (line, options) => api.exec(line, { ...options, strict: true }),
-    run: (text, options) => api.run(text, { ...options, strict: true }),
+    ...bridge,
     fetch,
     seek: (target) =>
-      isSeekTarget(target) ? api.seek(target) : new TypeError('seek needs a time, a position, "back" or "forward"'),
+      isSeekTarget(target) ? bridge.seek(target) : new TypeError('seek needs a time, a position, "back" or "forward"'),
   };
   /** @param {Api[string]} method @returns {Api[string]} */
   const rejecting =

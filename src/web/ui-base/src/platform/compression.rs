@@ -7,13 +7,12 @@ use wasm_bindgen_futures::JsFuture;
 
 use crate::platform::browser::{call_method, construct};
 
-/// Compresses bytes as raw DEFLATE. Returns `None` if the browser does not support it.
+/// Compresses bytes as raw DEFLATE. Returns `None` if the stream fails.
 pub async fn deflate(bytes: &[u8]) -> Option<Vec<u8>> {
     pipe_through_stream("CompressionStream", "deflate-raw", bytes).await
 }
 
-/// Decompresses raw DEFLATE data. Returns `None` if the data is corrupt or the browser does not
-/// support it.
+/// Decompresses raw DEFLATE data. Returns `None` if the data is corrupt.
 pub async fn inflate(bytes: &[u8]) -> Option<Vec<u8>> {
     pipe_through_stream("DecompressionStream", "deflate-raw", bytes).await
 }

@@ -44,8 +44,6 @@ ui_base::texts! {
     close_editor: &'static str = "Close the Go editor", "关闭 Go 编辑器";
 
     rewind: &'static str = "Rewind the cluster", "回退整个集群";
-    play: &'static str = "Let time run", "让时间继续";
-    pause: &'static str = "Pause time", "暂停时间";
     endpoint_down: fn(&str) -> String =
         |member| format!("The cluster still works, but your shell talks to {member}, which is down."),
         |member| format!("集群仍能工作，但你的终端连接的 {member} 已经宕机。");

@@ -40,7 +40,7 @@ use ui_host::host::{
 };
 
 /// Returns a URL that contains the active session, and its other branches if `has_all_branches` is set.
-/// Returns `None` if the browser cannot compress data, or the app has no shareable URL.
+/// Returns `None` if the app has no shareable URL.
 pub async fn session_link(host: &Host, has_all_branches: bool) -> Option<String> {
     let session = host.read(match has_all_branches {
         true => Session::clone,
@@ -56,8 +56,7 @@ pub(crate) async fn link_to(session: &Session, question: &str) -> Option<String>
     Some(format!("{}#{fragment}", share_url::public_base_url()?))
 }
 
-/// Compresses text into a URL fragment. Returns `None` if the browser cannot compress data or if
-/// the app would reject the resulting fragment.
+/// Compresses text into a URL fragment. Returns `None` if the app would reject it as too long.
 pub(crate) async fn encode_fragment(text: &[u8]) -> Option<String> {
     Some(fragment(&compression::deflate(text).await?)).filter(|text| packed(text).is_ok())
 }

@@ -46,15 +46,10 @@ pub(super) fn exec(host: &Host, line: &JsValue, options: &JsValue) -> JsValue {
     let shell = option("shell").unwrap_or_else(|| DEFAULT_SHELL.to_owned());
     let endpoint = option("endpoint");
     if let Some(command) = commands::parse_clock_command(&line) {
-        return exec_clock_command(host, &shell, command, is_strict(options));
+        return exec_clock_command(host, &shell, command);
     }
     let host = host.clone();
     to_promise(async move { exec_line(&host, &shell, &line, endpoint.as_deref()).await })
-}
-
-/// Returns whether the call comes from `async-api.js`, whose clock commands report their results.
-pub(super) fn is_strict(options: &JsValue) -> bool {
-    Reflect::get(options, &"strict".into()).is_ok_and(|value| value.is_truthy())
 }
 
 async fn exec_line(
@@ -99,14 +94,8 @@ pub(super) fn to_promise(
 }
 
 /// Runs a command that controls the clock, such as `sim run`, without adding it to a transcript.
-/// The returned promise resolves when the command is done. Unless `is_strict`, a seek or a branch command
-/// that failed has the exit code 0, as in the released API, and the field `error`.
-pub(super) fn exec_clock_command(
-    host: &Host,
-    shell: &str,
-    command: ClockCommand,
-    is_strict: bool,
-) -> JsValue {
+/// The returned promise resolves when the command is done.
+pub(super) fn exec_clock_command(host: &Host, shell: &str, command: ClockCommand) -> JsValue {
     let success_report = |stdout: String| {
         let (stdout, exit, status) = (stdout.into_bytes(), Some(0), Status::Done);
         reply::report_to_js(&Report {
@@ -136,15 +125,9 @@ pub(super) fn exec_clock_command(
     let report = match navigation_action(&command) {
         Some(action) => match host.try_navigate(action) {
             Ok(()) => success_report(String::new()),
-            Err(refusal) if is_strict => reply::rejection(&refusal),
-            Err(refusal) => {
-                let report = success_report(String::new());
-                super::set_property(&report, "error", &refusal.to_string().into());
-                host.report_rejected_action(refusal);
-                report
-            }
+            Err(refusal) => reply::rejection(&refusal),
         },
-        None if is_strict && command == ClockCommand::Branches => {
+        None if command == ClockCommand::Branches => {
             success_report(host.read(Session::format_branches))
         }
         None => {

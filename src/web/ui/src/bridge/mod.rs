@@ -1,5 +1,5 @@
-//! `window.etcdscope`: the JavaScript API for embedders and tests, described in
-//! `docs/javascript-api.md`.
+//! The methods beneath the JavaScript API, which `docs/javascript-api.md` describes. `async-api.js`
+//! turns their results into promises, and a returned `Error` into a rejection.
 //!
 //! API calls advance virtual time themselves, even while the clock is paused, in slices short
 //! enough to keep the UI responsive. The API must not do anything that a user couldn't do.
@@ -22,7 +22,7 @@ use units::normalize_text;
 /// The shell that commands run in if the caller names none.
 const DEFAULT_SHELL: &str = "api";
 
-/// Installs the API as `window.etcdscope`.
+/// Leaves the methods on the window, from where `async-api.js` takes them.
 pub(crate) fn install_api(host: &Host) {
     let Some(window) = browser::window() else {
         return;
@@ -62,7 +62,7 @@ pub(crate) fn install_api(host: &Host) {
     });
     travel::define_time_travel_methods(&api, host);
     call::define_link_methods(&api, host);
-    set_property(&window, "etcdscope", &api);
+    set_property(&window, "etcdscopeBridge", &api);
     // Only the app's own scripts call these, so they are not part of the API object.
     define_method(&window, "etcdscopeMoments", host, |host, _, _| {
         moments::list_moments(host)

@@ -195,7 +195,7 @@ impl BlockRun<'_> {
                     let redirected = redirect_job(&line, &path);
                     job_file = redirected.is_some().then_some(path);
                     let line = redirected.unwrap_or(line);
-                    started = Some(start_command(host, runner.shell(), &line, false).await);
+                    started = Some(start_command(host, runner.shell(), &line).await);
                 }
                 RunnerRequest::Report(outcome) => {
                     let report = collect_report(host, started.take(), &outcome.shell);

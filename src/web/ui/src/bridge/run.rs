@@ -6,7 +6,7 @@ use wasm_bindgen_futures::JsFuture;
 
 use super::{
     DEFAULT_SHELL, Host,
-    call::{advance_until, exec_clock_command, is_strict, to_promise, wait_for_requested_session},
+    call::{advance_until, exec_clock_command, to_promise, wait_for_requested_session},
     reply, set_property,
 };
 use article::{Mode, Runner, RunnerRequest};
@@ -27,7 +27,7 @@ pub(super) fn run_pasted_text(host: &Host, text: &JsValue, options: &JsValue) ->
     let shell = Reflect::get(options, &"shell".into()).ok();
     let shell = shell.and_then(|value| value.as_string());
     let shell = shell.unwrap_or_else(|| DEFAULT_SHELL.to_owned());
-    let (host, is_strict) = (host.clone(), is_strict(options));
+    let host = host.clone();
     to_promise(async move {
         wait_for_requested_session(&host).await;
         let article = host.read_adapter(|adapter, session| adapter.parse(&text, session));
@@ -47,7 +47,7 @@ pub(super) fn run_pasted_text(host: &Host, text: &JsValue, options: &JsValue) ->
             match next_instruction(&host, &mut runner).await {
                 RunnerRequest::Apply(action) => refusal = host.try_apply(action).err(),
                 RunnerRequest::Run(line) => {
-                    started = Some(start_command(&host, runner.shell(), &line, is_strict).await);
+                    started = Some(start_command(&host, runner.shell(), &line).await);
                 }
                 RunnerRequest::Report(outcome) => {
                     add_report(
@@ -97,17 +97,9 @@ async fn next_instruction(host: &Host, runner: &mut Runner) -> RunnerRequest {
 
 /// Submits a command. A rejection becomes a failed report, so that later commands still run, as in a
 /// shell.
-pub(super) async fn start_command(
-    host: &Host,
-    shell: &str,
-    line: &str,
-    is_strict: bool,
-) -> Started {
+pub(super) async fn start_command(host: &Host, shell: &str, line: &str) -> Started {
     if let Some(command) = commands::parse_clock_command(line) {
-        let report = JsFuture::from(Promise::from(exec_clock_command(
-            host, shell, command, is_strict,
-        )))
-        .await;
+        let report = JsFuture::from(Promise::from(exec_clock_command(host, shell, command))).await;
         return Started::Ended(report.unwrap_or_else(|error| error));
     }
     if host.needs_go_download(shell, line) {

@@ -1,4 +1,4 @@
-//! The time travel methods of the `window.etcdscope` API.
+//! The time travel methods of the JavaScript API.
 
 use js_sys::{Object, Reflect};
 use wasm_bindgen::JsValue;

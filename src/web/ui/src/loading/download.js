@@ -131,16 +131,3 @@ export async function isOutdated(url) {
     .catch(() => "");
   return page.includes("_bg.wasm") && !page.includes(url.replace(/.*\//, ""));
 }
-
-/** Returns a file's bytes without yielding. Browsers allow that only for text. @param {string} url */
-export function downloadBlocking(url) {
-  const request = new XMLHttpRequest();
-  request.open("GET", url, false);
-  request.overrideMimeType("text/plain; charset=x-user-defined");
-  request.send();
-  if (request.status !== 200) throw new Error(`${url.replace(/.*\//, "")}: ${request.status}`);
-  const text = request.responseText;
-  const bytes = new Uint8Array(text.length);
-  for (let index = 0; index < text.length; index++) bytes[index] = text.charCodeAt(index);
-  return bytes;
-}

@@ -2,22 +2,12 @@
 // then to the complete one as they arrive (scripts/README.md).
 
 import { decodeInBackground, precompile } from "./background.js";
-import {
-  LIKE_PRELOAD,
-  MissingFileError,
-  download,
-  downloadBlocking,
-  fetchFile,
-  isOutdated,
-  retryDelay,
-} from "./download.js";
+import { LIKE_PRELOAD, MissingFileError, download, fetchFile, isOutdated, retryDelay } from "./download.js";
 import { notice } from "./notice.js";
 import { applyPatch } from "./patch.js";
 import { ResumableApp } from "./resumable.js";
-import { instantiateSynchronously } from "./synchronous.js";
 
 /**
- * @typedef {Record<string, (...args: any[]) => any>} Api
  * @typedef {object} Manifest Written by scripts/startup/split.mjs.
  * @property {string} name
  * @property {string} decoder
@@ -36,7 +26,6 @@ const HEAD_START_MS = 600;
 const MAX_STARTUP_FAILURES = 5;
 /** If a starter takes less than this, waiting for the complete module is better than pausing later. */
 const FAST_DOWNLOAD_MS = 120;
-const ASYNC_METHODS = ["exec", "run", "input", "advance", "link", "open", "reset", "play"];
 
 /** @param {Response} response */
 const readBytes = async (response) => new Uint8Array(await response.arrayBuffer());
@@ -160,12 +149,8 @@ export class ModuleLoader {
     const larger = this.#larger;
     if (!larger) return;
     const { instance } = await WebAssembly.instantiate(larger.bytes, this.#app?.imports);
-    if (larger === this.#larger) this.#moveTo(instance, larger.isComplete);
-  }
-
-  /** @param {WebAssembly.Instance} instance @param {boolean} isComplete */
-  #moveTo(instance, isComplete) {
-    if (this.#loading.signal.aborted) return;
+    if (larger !== this.#larger) return;
+    const { isComplete } = larger;
     this.#larger = undefined;
     document.documentElement.toggleAttribute("data-partial", !isComplete);
     this.#hooks.aroundResume(() => this.#app?.moveTo(instance, isComplete));
@@ -174,45 +159,16 @@ export class ModuleLoader {
     this.#hooks.onComplete();
   }
 
-  /** The last resort, for a synchronous API method that is called before `etcdscope.fetch` exists. */
-  #resumeBlocking() {
-    try {
-      while (this.#app?.isPaused) {
-        const { bytes, isComplete } = this.#larger ?? { bytes: downloadBlocking(this.#url), isComplete: true };
-        this.#moveTo(instantiateSynchronously(bytes, this.#app.imports), isComplete);
-      }
-    } catch (cause) {
-      throw new Error("etcdscope has not finished loading. The call will take effect once it has.", { cause });
-    }
-  }
-
-  /** Returns the API as documented, with methods that return their result at once. @param {Api} api */
-  #blockingApi(api) {
-    /** @param {Api[string]} method @returns {Api[string]} */
-    const blocking =
-      (method) =>
-      (...args) => {
-        let result = method(...args);
-        this.#resumeBlocking();
-        while (result instanceof Promise) result = Reflect.get(result, "value");
-        return result;
-      };
-    return Object.fromEntries(
-      Object.entries(api).map(([name, method]) => [name, ASYNC_METHODS.includes(name) ? method : blocking(method)]),
-    );
-  }
-
   /**
-   * Starts the app, and returns an API that never blocks: each of its results must be awaited.
+   * Resolves when the app has started.
    * @param {{default: Function, internals: import("./resumable.js").Glue}} glue
-   * @returns {Promise<Api>}
    */
   async start(glue) {
     const { module, isPartial } = await this.#first;
     if (!isPartial) {
       await glue.default({ module_or_path: module });
       this.#loading.abort();
-      return Reflect.get(window, "etcdscope");
+      return;
     }
     /** @param {Error} trap */
     const onPause = (trap) => {
@@ -223,18 +179,7 @@ export class ModuleLoader {
     };
     this.#app = new ResumableApp(glue.internals, this.#manifest?.mutableStart ?? 0, { ...this.#hooks, onPause });
     document.documentElement.toggleAttribute("data-partial", true);
-    /** @type {Api} */
-    let api = {};
-    Object.defineProperty(window, "etcdscope", {
-      set: (value) => {
-        api = value;
-      },
-      configurable: true,
-      enumerable: true,
-    });
     await this.#app.start(await WebAssembly.instantiate(module, this.#app.imports));
-    Object.defineProperty(window, "etcdscope", { value: this.#blockingApi(api), writable: true });
     setTimeout(this.#endHeadStart, HEAD_START_MS);
-    return api;
   }
 }

@@ -23,7 +23,6 @@
  * @property {boolean} [threw]
  *
  * @typedef {{name: string, args: unknown[], imports: ImportRecord[], next: number, value?: unknown, hasEnded?: boolean, hasFailed?: boolean}} Call
- * @typedef {Promise<unknown> & {value?: unknown}} Deferred `value` is set as soon as the call has finished.
  */
 
 /** A shorter interval copies the memory more often. A longer one has more to repeat. */
@@ -84,7 +83,6 @@ export class ResumableApp {
 
   /** Continues in a larger module, where the app may pause again. @param {WebAssembly.Instance} instance @param {boolean} isComplete */
   moveTo(instance, isComplete) {
-    if (this.#call) throw new Error("etcdscope is still loading, and cannot be called from within its own events");
     if (!this.isPaused) this.#saveCheckpoint();
     [this.isPaused, this.#isComplete] = [false, isComplete];
     this.#attach(instance);
@@ -279,7 +277,7 @@ export class ResumableApp {
     return facade;
   }
 
-  /** Makes a Rust closure wait while the app is paused. It then returns a `Deferred`. @param {AnyFunction & Members} closure */
+  /** Makes a Rust closure wait while the app is paused. It then returns a promise. @param {AnyFunction & Members} closure */
   #wrapClosure(closure) {
     let [references, isDropped] = [1, false];
     // An interrupted call still needs the closure when it resumes.
@@ -311,17 +309,15 @@ export class ResumableApp {
 
   /** @param {() => unknown} run */
   #defer(run) {
-    /** @type {Deferred} */
-    const deferred = new Promise((resolve, reject) =>
+    return new Promise((resolve, reject) =>
       this.#waiting.push(() => {
         try {
-          resolve((deferred.value = run()));
+          resolve(run());
         } catch (error) {
           reject(error);
         }
       }),
     );
-    return deferred;
   }
 }
 

@@ -68,7 +68,7 @@ function addSelect(form, textContent, options, selectedIndex) {
 }
 
 /** @param {HTMLDialogElement} dialog @param {Element} body @param {(file: Blob) => string} urlOf */
-export function addFigureForm(dialog, body, urlOf) {
+export async function addFigureForm(dialog, body, urlOf) {
   const strings = dialogStrings();
   const [store, cluster] = [
     ["store", ".store"],
@@ -77,7 +77,7 @@ export function addFigureForm(dialog, body, urlOf) {
     kind,
     element: /** @type {HTMLElement} */ (document.querySelector(`[data-tab=playground] ${selector}`)),
   }));
-  const moments = store.element ? listMoments(strings.now) : [];
+  const moments = store.element ? await listMoments(strings.now) : [];
   const section = addElement(body, "section", { className: "stack" });
   addElement(section, "h2", { className: "card__title", textContent: strings.figure });
   const help = addElement(section, "p", {
@@ -125,10 +125,10 @@ export function addFigureForm(dialog, body, urlOf) {
         if (!dialog.open) throw new Error("canceled");
         progress.value = fraction;
       },
-      async () =>
-        void (link = await Reflect.get(globalThis, "etcdscope")
-          .link()
-          .catch(() => "")),
+      async () => {
+        const api = await Reflect.get(globalThis, "etcdscopeReady");
+        link = await api.link().catch(() => "");
+      },
     );
     figure.link = base && link && `${base}?mode=playground&lang=${dialogLanguage()}${new URL(link).hash}`;
     const file = new Blob([toHtmlFile(figure, subjects.length)], { type: "text/html" });

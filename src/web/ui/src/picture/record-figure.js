@@ -21,14 +21,14 @@ const [SPARSE_FRAME_MS, FRAME_MS, KEY_FRAME_MS] = [100, 170, 1300];
 /** @type {Record<string, number>} */
 const SIDE_BY_SIDE_WIDTHS = { cluster: 330, store: 440 };
 
-/** @returns {{position(): Position, seek(to?: number | Position): unknown}} */
-const api = () => Reflect.get(globalThis, "etcdscope");
+/** @returns {Promise<{position(): Promise<Position>, seek(to?: number | Position): Promise<Position>}>} */
+const api = () => Reflect.get(globalThis, "etcdscopeReady");
 
 /** Returns the commands and events up to the playhead, in order. The last moment is the playhead. @param {string} nowLabel */
-export function listMoments(nowLabel = "") {
-  const { time: now } = api().position();
+export async function listMoments(nowLabel = "") {
+  const { time: now } = await (await api()).position();
   /** @type {Moment[]} */
-  const all = Reflect.get(globalThis, "etcdscopeMoments")();
+  const all = await Reflect.get(globalThis, "etcdscopeMoments")();
   let commandTime = -Infinity;
   const moments = all
     .sort((a, b) => a.time - b.time)
@@ -84,7 +84,7 @@ export function planStops(moments, first, last) {
 /** @param {Stop} stop */
 async function goTo({ time, isSparse, position }) {
   document.documentElement.dataset.recording = isSparse ? "sparse" : "dense";
-  api().seek(position ?? time);
+  await (await api()).seek(position ?? time);
   await rendered();
 }
 
@@ -109,7 +109,7 @@ async function fitSubjects(subjects, stops, size) {
  * @returns {Promise<import("./figure-player.js").AnimatedFigure>}
  */
 export async function recordFigure(subjects, stops, onProgress, atEnd = async () => {}) {
-  const position = api().position();
+  const position = await (await api()).position();
   /** @type {Map<string, number>} */
   const pieces = new Map();
   /** @type {Record<string, string>} */
@@ -150,7 +150,7 @@ export async function recordFigure(subjects, stops, onProgress, atEnd = async ()
   } finally {
     for (const { element } of subjects) element.removeAttribute("style");
     delete document.documentElement.dataset.recording;
-    api().seek(position.past ? position : undefined);
+    await (await api()).seek(position.past ? position : undefined);
   }
   frames[0].ms /= 2;
   const changes = frames.filter(({ isKey, wide }, index) => isKey || wide.join() !== frames[index - 1].wide.join());

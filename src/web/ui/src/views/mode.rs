@@ -5,7 +5,6 @@ use yew::prelude::*;
 use ui_base::platform::{
     browser,
     route::{Mode, Param, Route, history},
-    storage::Key,
 };
 use ui_features::{presentation, tab};
 use ui_host::host::Host;
@@ -48,15 +47,7 @@ pub(crate) fn use_mode(host: &Host) {
             host.set_mode(Mode::Workbench);
         }
     });
-    // A saved session without a stored mode predates the playground, and opens with the Workbench's.
     use_effect_with(host.mode(), |mode| {
         browser::set_root_attribute("data-mode", mode.as_str());
-        if *mode == Mode::Learn
-            && !browser::is_in_iframe()
-            && !presentation::is_on()
-            && Key::Mode.get().is_none()
-        {
-            Key::Mode.set(mode.as_str());
-        }
     });
 }

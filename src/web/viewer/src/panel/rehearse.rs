@@ -51,8 +51,9 @@ pub(super) fn file_name(path: &str) -> &str {
 
 /// Calls the web app's `etcdscope.play` function to start a session with a file. Returns `None` if
 /// the call fails.
-fn call_play_api(file: &JsValue, name: &str) -> Option<Promise> {
-    let api = Reflect::get(&js_sys::global(), &"etcdscope".into()).ok()?;
+async fn call_play_api(file: &JsValue, name: &str) -> Option<Promise> {
+    let ready = Reflect::get(&js_sys::global(), &"etcdscopeReady".into()).ok()?;
+    let api = JsFuture::from(Promise::resolve(&ready)).await.ok()?;
     let play: Function = Reflect::get(&api, &"play".into()).ok()?.dyn_into().ok()?;
     play.call2(&api, file, &name.into()).ok()?.dyn_into().ok()
 }
@@ -67,7 +68,7 @@ pub(super) async fn start_simulation(
 ) {
     // Yield, so that the status is rendered before the main thread gets busy.
     browser::sleep_ms(0).await;
-    let Some(promise) = call_play_api(&file, &name) else {
+    let Some(promise) = call_play_api(&file, &name).await else {
         return state.set(LoadState::Idle);
     };
     state.set(match JsFuture::from(promise).await {

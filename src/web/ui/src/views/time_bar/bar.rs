@@ -99,7 +99,7 @@ pub(crate) fn TimeBar(props: &Props) -> Html {
         <div class="time-bar" role="region" aria-label={words.bar.time} data-testid="status"
             data-past={is_past.to_string()}>
             <span class="phone-only">{ picture_switch }</span>
-            <span class="time-bar__play">{ render_play_button(pane, is_plain) }</span>
+            <span class="time-bar__play">{ render_play_button(pane) }</span>
             { render_step_buttons(host, !is_plain || !shown.clock.playing, words) }
             if is_past { { render_moment(pane, &marks) } } else { { render_time_label(host, words, !is_plain) } }
             <Slider pane={pane.clone()} marks={marks.clone()} />
@@ -145,27 +145,21 @@ fn use_picture_switch(pane: &PanelProps, marks: &[Mark], is_plain: bool) -> Html
     html! { <Segmented label={strings.tabs} selected={shown as usize} {onselect} options={Vec::from(options)} /> }
 }
 
-/// Scripts find it by either of its released names.
-fn render_play_button(pane: &PanelProps, is_plain: bool) -> Html {
-    let (host, learn, bar) = (&pane.host, pane.words.learn(), &pane.words.bar);
-    let (pause, play) = if is_plain {
-        (learn.pause, learn.play)
-    } else {
-        (bar.pause, bar.play)
-    };
+fn render_play_button(pane: &PanelProps) -> Html {
+    let (host, strings) = (&pane.host, &pane.words.bar);
     let (label, icon, onclick) = match host.clock().is_running() {
         true => (
-            pause,
+            strings.pause,
             Glyph::Pause,
             on_click(host, |host| host.set_clock(PlaybackClock::pause)),
         ),
         false => (
-            play,
+            strings.play,
             Glyph::Play,
             on_click(host, |host| host.set_clock(PlaybackClock::play)),
         ),
     };
-    html! { <Button variant={Variant::Quiet} {icon} {label} title={label} shortcut={UiCommand::TogglePlayback.shortcut()} {onclick}><span>{ label }</span></Button> }
+    html! { <Button variant={Variant::Quiet} test_id="play" {icon} {label} title={label} shortcut={UiCommand::TogglePlayback.shortcut()} {onclick}><span>{ label }</span></Button> }
 }
 
 fn render_moment(pane: &PanelProps, marks: &[Mark]) -> Html {
