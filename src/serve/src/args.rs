@@ -120,8 +120,7 @@ pub(crate) struct EtcdFlags {
     /// The number of applied entries between snapshots. The default is 10000
     #[arg(long, value_name = "N")]
     pub(crate) snapshot_count: Option<u64>,
-    /// The time between progress notifications to idle watchers. The default is 200ms, whereas
-    /// etcd's is 10m
+    /// The time between progress notifications to idle watchers. The default is 10m
     #[arg(
         long,
         alias = "experimental-watch-progress-notify-interval",

@@ -91,8 +91,7 @@ impl ServerConfig {
         for warning in script::unitless_time_warnings(&settings) {
             eprintln!("etcdscope-serve: warning: --settings: {warning}");
         }
-        // Progress notifications are as frequent as in etcd's own integration tests.
-        let cluster = script::parse_new_settings(&format!("watch-progress=200000 {settings}"));
+        let cluster = script::parse_new_settings(&settings);
         let mut cluster = cluster.map_err(|error| anyhow!("--settings: {error}"))?;
         if cluster.kubeadm {
             bail!("--settings: kubeadm=true needs TLS, which is not supported");
