@@ -10,9 +10,9 @@ use proof::validator;
 use raft::Rules;
 use session::{
     Session,
+    model::ModelQuery,
     play::{self, LessonSource},
     script::Playback,
-    view::StoreQuery,
 };
 use units::Micros;
 
@@ -642,16 +642,9 @@ fn open_lesson_at_step(name: &str, number: usize) -> Session {
 
 #[test]
 fn a_watch_that_is_ahead_of_a_restored_store_is_drawn_without_events() {
-    let query = StoreQuery {
-        span: 12,
-        ..StoreQuery::default()
-    };
     let received = |step| {
-        open_lesson_at_step("go-restore", step)
-            .build_store_view(&query, false)
-            .watches[0]
-            .received
-            .clone()
+        let model = open_lesson_at_step("go-restore", step).store_model(&ModelQuery::new(0, 12));
+        model.activity.watches[0].watch.received.clone()
     };
     assert_eq!(received(2), [3, 4]);
     assert_eq!(received(3), [0_u64; 0]);

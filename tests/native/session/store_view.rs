@@ -1,21 +1,19 @@
 //! Tests that the view model of the store diagram agrees with etcdctl's output.
 
 use super::*;
-use session::view::{Ending, EntryAction, StoreQuery, StoreView};
+use session::{
+    model::{ModelQuery, Row, StoreModel},
+    view::{Ending, EntryAction},
+};
 use units::LeaseId;
 
 const KEYS: [&str; 6] = ["a", "a/1", "a/2", "b", "web/addr", "web/state"];
 
-fn query_store_view(session: &Session, until: Option<u64>, span: u64) -> StoreView {
-    session.build_store_view(
-        &StoreQuery {
-            member: session.best_informed_member(),
-            until,
-            span,
-            ..StoreQuery::default()
-        },
-        false,
-    )
+fn query_store_view(session: &Session, until: Option<u64>, span: u64) -> StoreModel {
+    session.store_model(&ModelQuery {
+        until,
+        ..ModelQuery::new(session.best_informed_member(), span)
+    })
 }
 
 fn random_command(session: &Session, rng: &mut Rng, number: u64) -> String {
@@ -40,8 +38,8 @@ fn random_command(session: &Session, rng: &mut Rng, number: u64) -> String {
 
 /// Formats the view's rows at `revision` in the same way as `etcdctl get` followed by
 /// [`KEY_FIELDS_PIPELINE`].
-fn format_rows_at(view: &StoreView, revision: u64) -> String {
-    let line = |row: &session::view::StoreRow| {
+fn format_rows_at(view: &StoreModel, revision: u64) -> String {
+    let line = |row: &Row| {
         let value = row.value_at(revision)?;
         let [key, text] = [&row.key, &value.value].map(|bytes| String::from_utf8_lossy(bytes));
         let (create, modified) = (value.create_revision, value.mod_revision);
@@ -177,30 +175,31 @@ fn store_diagram_collapses_many_keys_into_one_summary_row_per_prefix() {
     stdout_of(&mut session, &format!("put /p/b/1 y --lease={}", grant(90)));
     stdout_of(&mut session, &format!("put /p/b/2 y --lease={}", grant(30)));
     let view = query_store_view(&session, None, 4);
-    let rows: Vec<_> = view
+    let groups = view
         .rows
         .iter()
-        .map(|row| {
-            let prefix = row.prefix.as_ref().expect("all keys are folded");
-            (
-                &row.key[..],
-                prefix.keys,
-                prefix.is_open,
-                &prefix.writes[..],
-            )
-        })
+        .filter_map(|row| Some((row, row.group.as_ref()?)));
+    let (rows, groups): (Vec<_>, Vec<_>) = groups.unzip();
+    let summaries: Vec<_> = rows
+        .iter()
+        .zip(groups)
+        .map(|(row, group)| (&row.key[..], group.keys, group.is_open))
         .collect();
-    let expected: [(&[u8], _, _, &[u64]); 2] = [
-        (b"/p/a/", 9, false, &[18]),
-        (b"/p/b/", 9, false, &[19, 20, 21]),
-    ];
-    assert_eq!(rows, expected);
+    assert_eq!(summaries, [(&b"/p/a/"[..], 9, false), (b"/p/b/", 9, false)]);
+    assert!(rows[1].is_changed_in(21) && !rows[0].is_changed_in(21));
+    let single_keys = view.rows.iter().filter(|row| row.group.is_none());
+    let single_keys: Vec<_> = single_keys.map(|row| &row.key[..]).collect();
+    assert_eq!(
+        single_keys,
+        [b"/p/b/2"],
+        "only the newest key has its own row"
+    );
     let bars: Vec<(Option<LeaseId>, u64)> = view
         .leases
         .iter()
         .map(|bar| (Some(bar.id), bar.ttl.as_secs()))
         .collect();
-    assert_eq!(bars, [(view.rows[1].lease, 30)]);
+    assert_eq!(bars, [(rows[1].lease, 30)]);
 }
 
 #[test]
@@ -216,6 +215,6 @@ fn a_watch_row_marks_only_the_events_that_its_client_received() {
         &mut session,
         "sleep 0.1; put a 1; put b 1; sleep 0.1; sim isolate infra3; put a 2",
     );
-    let watch = &query_store_view(&session, None, 50).watches[0];
+    let watch = &query_store_view(&session, None, 50).activity.watches[0].watch;
     assert_eq!((watch.start, &watch.received[..]), (3, &[3][..]));
 }

@@ -20,16 +20,13 @@ use units::{Arrange, Index, LeaseId, Micros, Revision, StateHash};
 
 /// The number of keys above which rows are grouped by prefix.
 const FOLD_ABOVE: usize = 12;
-/// The same for the released view model.
-const RELEASED_FOLD_ABOVE: usize = 16;
 const KEYLESS_LEASES_MAX: usize = 6;
 /// How long after an election the model says that it restarted the leases' countdowns.
 const RESTART_SHOWN_FOR: Micros = Micros::from_secs(10);
 
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Columns {
-    EveryRevision,
-    /// Every key also has a row, however many there are.
+    /// Every revision has a column and every key has a row, however many there are.
     EveryRevisionAndKey,
     /// Runs of similar revisions share a column.
     Squeezed,
@@ -134,7 +131,6 @@ impl Session {
         };
         let mut keys = keys_since(first);
         let is_folded = match columns {
-            Columns::EveryRevision => keys.len() > RELEASED_FOLD_ABOVE,
             Columns::EveryRevisionAndKey => false,
             Columns::Squeezed => keys.len() > FOLD_ABOVE,
         };
@@ -146,7 +142,7 @@ impl Session {
         pinned.dedup();
         let plan = |keys: &[&Bytes]| match columns {
             Columns::EveryRevisionAndKey => flat_rows(keys),
-            _ => plan_rows(keys, is_folded.then_some(&query.toggled), &pinned),
+            Columns::Squeezed => plan_rows(keys, is_folded.then_some(&query.toggled), &pinned),
         };
 
         let (columns, planned) =
@@ -261,7 +257,7 @@ impl Session {
         hash.finish()
     }
 
-    /// Returns a hash that changes whenever [`Self::store_view`] or [`Self::store_activity`] could
+    /// Returns a hash that changes whenever [`Self::store_model`] could
     /// return a different result for this member.
     pub fn store_view_fingerprint(&self, member: usize) -> u64 {
         let mut hash = StateHash::new();

@@ -1,4 +1,4 @@
-//! The view model of the store diagram. The released [`crate::view::StoreView`] is derived from it.
+//! The view model of the store diagram.
 //!
 //! Each count is of the keys that exist at the revision that it is drawn at. The model has a column
 //! for every change of a key that has a row, so it can answer a read at any of its columns.

@@ -23,7 +23,7 @@ pub enum RequestOutcome {
     Unknown,
 }
 
-/// The client activity that the store diagram draws over a [`super::StoreView`].
+/// The client activity that the store diagram draws over a [`crate::model::StoreModel`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoreActivity {
     pub watches: Vec<WatchLane>,

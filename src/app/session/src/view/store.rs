@@ -1,79 +1,8 @@
-//! The view model of the store diagram: each key's values along the revision axis, with watches and
-//! leases. It does not depend on the selected read revision, so dragging that selector needs no new
-//! view.
+//! Parts of the view models of the store diagram and the Raft log: values, watches and entries.
 
 use bytes::Bytes;
 
 use units::{Index, LeaseId, Micros, Revision, Term};
-
-/// Selects the part of a member's store to show.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct StoreQuery {
-    pub member: usize,
-    /// The key filter, in the syntax of `RevisionsQuery::filter`.
-    pub filter: String,
-    /// The last revision of the window. `None` follows the newest.
-    pub until: Option<u64>,
-    /// The maximum number of revisions in the window.
-    pub span: u64,
-    /// The prefixes that the user has expanded or collapsed.
-    pub toggled: Vec<Bytes>,
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct StoreView {
-    /// The member's current revision.
-    pub revision: u64,
-    /// The oldest revision that can still be read.
-    pub oldest: u64,
-    /// The first and last revision of the window. Both can still be read.
-    pub window: (u64, u64),
-    /// The rows, in key order. Keys that did not exist anywhere in the window have no row, unless
-    /// they match a filter.
-    pub rows: Vec<StoreRow>,
-    /// The number of keys that match the filter and exist at the end of the window, including those
-    /// omitted because of the limit on rows.
-    pub key_count: usize,
-    /// The number of qualifying keys that are omitted because of the limit on rows.
-    pub omitted_keys: usize,
-    /// Whether keys are grouped by prefix.
-    pub is_folded: bool,
-    pub watches: Vec<WatchRow>,
-    /// The leases that the rows' keys are attached to, followed by a few leases that have no keys.
-    pub leases: Vec<LeaseBar>,
-    /// The latest change that the member applied.
-    pub latest: Option<StoreEvent>,
-}
-
-/// One row of the store diagram: a single key, or all keys with a prefix.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct StoreRow {
-    /// The row's key or prefix.
-    pub key: Bytes,
-    /// The row's nesting level below expanded prefixes.
-    pub depth: usize,
-    /// The number of leading bytes of `key` that the enclosing prefix row already shows.
-    pub shown_above: usize,
-    pub prefix: Option<PrefixRow>,
-    /// The key's values within the window, oldest first. Empty for a prefix.
-    pub values: Vec<KeyVersion>,
-    /// The revision of the key's newest put or deletion, even if it is outside the window. `None`
-    /// for a prefix.
-    pub newest: Option<Revision>,
-    /// The key's current lease. For a collapsed prefix, the lease that expires first among its
-    /// keys.
-    pub lease: Option<LeaseId>,
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct PrefixRow {
-    /// The number of keys with the prefix that exist at the end of the window.
-    pub keys: usize,
-    /// Whether the prefix is expanded, so that the rows of its keys follow it.
-    pub is_open: bool,
-    /// The revisions in the window that changed a key with this prefix.
-    pub writes: Vec<u64>,
-}
 
 /// One value of a key, from its write until the key's next change.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -98,29 +27,6 @@ pub enum Ending {
     Deleted,
     /// The key was deleted because its lease expired.
     Expired,
-}
-
-impl StoreRow {
-    /// Returns the value that a read of this key yields at a revision in the window, or `None` if
-    /// the key did not exist then.
-    pub fn value_at(&self, revision: u64) -> Option<&KeyVersion> {
-        self.values.iter().find(|value| value.exists_at(revision))
-    }
-
-    /// Returns the revisions of the puts and deletions in [`Self::values`], oldest first.
-    pub fn changes(&self) -> impl DoubleEndedIterator<Item = Revision> {
-        let changes = self.values.iter();
-        let changes = changes.flat_map(|value| [Some(value.revision()), value.deletion()]);
-        changes.flatten()
-    }
-
-    /// Returns whether a revision in the window changed this key, or a key under this prefix.
-    pub fn is_changed_in(&self, revision: u64) -> bool {
-        match &self.prefix {
-            Some(prefix) => prefix.writes.contains(&revision),
-            None => self.changes().any(|change| change.main == revision),
-        }
-    }
 }
 
 impl KeyVersion {
@@ -158,18 +64,6 @@ impl WatchRow {
     pub fn covers(&self, key: &[u8]) -> bool {
         etcd::store::in_range(&self.key, &self.range_end, key)
     }
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LeaseBar {
-    pub id: LeaseId,
-    /// A short label for the lease, assigned in grant order: `A`, `B`, …
-    pub letter: String,
-    pub ttl: Micros,
-    /// The time at which the lease expires. `None` while there is no leader, because only the
-    /// leader counts down.
-    pub expires: Option<Micros>,
-    pub key_count: usize,
 }
 
 /// A log entry that the member applied to its store or its leases.

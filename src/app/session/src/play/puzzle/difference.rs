@@ -3,7 +3,8 @@
 
 use crate::{
     Session,
-    view::{Ending, StoreView, WatchRow},
+    model::StoreModel,
+    view::{Ending, WatchRow},
 };
 use units::sentences;
 
@@ -78,7 +79,7 @@ fn text(bytes: &[u8]) -> String {
         .collect()
 }
 
-fn change(store: &StoreView, key: &[u8], revision: u64, is_oldest: bool) -> Change {
+fn change(store: &StoreModel, key: &[u8], revision: u64, is_oldest: bool) -> Change {
     let index = store.rows.binary_search_by(|row| row.key[..].cmp(key));
     let row = index.ok().map(|index| &store.rows[index]);
     let mut ends = row
@@ -101,7 +102,7 @@ fn change(store: &StoreView, key: &[u8], revision: u64, is_oldest: bool) -> Chan
     }
 }
 
-fn compare_revision(own: &StoreView, goal: &StoreView, revision: u64) -> Option<Difference> {
+fn compare_revision(own: &StoreModel, goal: &StoreModel, revision: u64) -> Option<Difference> {
     if revision > own.revision {
         return Some(Difference::MissingRevision(own.revision + 1));
     }
@@ -115,18 +116,21 @@ fn compare_revision(own: &StoreView, goal: &StoreView, revision: u64) -> Option<
     })
 }
 
-fn received_keys(store: &StoreView, watch: &WatchRow, revision: u64) -> Vec<String> {
+fn received_keys(store: &StoreModel, watch: &WatchRow, revision: u64) -> Vec<String> {
     let rows = store.rows.iter().filter(|row| {
         watch.received.contains(&revision) && watch.covers(&row.key) && row.is_changed_in(revision)
     });
     rows.map(|row| format!("`{}`", text(&row.key))).collect()
 }
 
-fn compare_watches(own: &StoreView, goal: &StoreView) -> Option<(u64, Difference)> {
-    if own.watches.len() > goal.watches.len() {
+fn compare_watches(
+    (own, own_watches): (&StoreModel, &[WatchRow]),
+    (goal, goal_watches): (&StoreModel, &[WatchRow]),
+) -> Option<(u64, Difference)> {
+    if own_watches.len() > goal_watches.len() {
         return Some((0, Difference::ExtraWatch));
     }
-    for (own_watch, goal_watch) in own.watches.iter().zip(&goal.watches) {
+    for (own_watch, goal_watch) in own_watches.iter().zip(goal_watches) {
         for revision in goal.oldest..=own.revision {
             let (keys, wanted) = (
                 received_keys(own, own_watch, revision),
@@ -144,11 +148,12 @@ fn compare_watches(own: &StoreView, goal: &StoreView) -> Option<(u64, Difference
             }
         }
     }
-    (own.watches.len() < goal.watches.len()).then_some((0, Difference::MissingWatch))
+    (own_watches.len() < goal_watches.len()).then_some((0, Difference::MissingWatch))
 }
 
 pub(super) fn compare(own: &Session, goal: &Session) -> Comparison {
-    let (own, goal) = (own.whole_store_view(), goal.whole_store_view());
+    let (own_watches, goal_watches) = (own.open_watches(), goal.open_watches());
+    let (own, goal) = (own.whole_store_model(), goal.whole_store_model());
     let (mut differences, mut revisions) = (Vec::new(), Vec::new());
     for revision in goal.oldest..=goal.revision {
         let difference = compare_revision(&own, &goal, revision);
@@ -159,7 +164,7 @@ pub(super) fn compare(own: &Session, goal: &Session) -> Comparison {
     let extra = goal.revision + 1;
     differences
         .extend((own.revision >= extra).then_some((extra, Difference::ExtraRevision(extra))));
-    let watches = compare_watches(&own, &goal);
+    let watches = compare_watches((&own, &own_watches), (&goal, &goal_watches));
     let do_watches_match = watches.is_none() && differences.is_empty();
     differences.extend(watches);
     differences.extend((own.oldest < goal.oldest).then(|| {
@@ -172,7 +177,7 @@ pub(super) fn compare(own: &Session, goal: &Session) -> Comparison {
         revisions,
         keys: goal.rows.iter().map(|row| row.key.clone()).collect(),
         compaction: (goal.oldest > 1).then_some(own.oldest == goal.oldest),
-        watches: (!goal.watches.is_empty()).then_some(do_watches_match),
+        watches: (!goal_watches.is_empty()).then_some(do_watches_match),
         first: differences
             .into_iter()
             .min_by_key(|(_, difference)| !difference.is_mistake()),

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     FIRST_SHELL, Input, Session,
-    view::{LeaseBar, StoreView},
+    model::{LeaseModel, StoreModel},
 };
 use lesson::{
     CannotAssign, parse,
@@ -62,7 +62,7 @@ fn with_target(text: &str) -> Option<String> {
 }
 
 /// Returns what a revision did to each key, in order.
-fn changes_in(session: &Session, store: &StoreView, revision: u64) -> Vec<KeyChange> {
+fn changes_in(session: &Session, store: &StoreModel, revision: u64) -> Vec<KeyChange> {
     let mut changes = Vec::new();
     for row in &store.rows {
         let change = |value, lease| KeyChange {
@@ -89,9 +89,10 @@ fn changes_in(session: &Session, store: &StoreView, revision: u64) -> Vec<KeyCha
 
 /// Returns the events that one move caused.
 fn describe(before: &Session, after: &Session) -> Vec<TargetEvent> {
-    let (old, new) = (before.whole_store_view(), after.whole_store_view());
-    let lacks =
-        |store: &StoreView, lease: &LeaseBar| store.leases.iter().all(|other| other.id != lease.id);
+    let (old, new) = (before.whole_store_model(), after.whole_store_model());
+    let lacks = |store: &StoreModel, lease: &LeaseModel| {
+        store.leases.iter().all(|other| other.id != lease.id)
+    };
     let granted = new.leases.iter().filter(|lease| lacks(&old, lease));
     let mut events: Vec<_> = granted
         .map(|lease| TargetEvent::Lease(lease.ttl.as_secs()))
@@ -113,9 +114,10 @@ fn describe(before: &Session, after: &Session) -> Vec<TargetEvent> {
     }
     events.extend((new.oldest > old.oldest).then_some(TargetEvent::Compaction(new.oldest)));
     events.extend(
-        new.watches
+        after
+            .open_watches()
             .iter()
-            .skip(old.watches.len())
+            .skip(before.open_watches().len())
             .map(|watch| TargetEvent::Watch {
                 key: watch.key.to_vec(),
                 range_end: watch.range_end.to_vec(),
