@@ -76,6 +76,7 @@ pub(super) struct CommandRun {
     pub(super) command_line: String,
     pub(super) substitutions: Vec<Substitution>,
     /// Whether the command was left running, so that later commands used another shell.
+    #[cfg(test)]
     pub(super) has_own_shell: bool,
     /// The lines that were typed into the command's stdin.
     pub(super) stdin_lines: Vec<String>,
@@ -338,8 +339,7 @@ impl ArticleChecker {
                 && !["RANDOM", "SECONDS", "HOME", "PWD", "PATH"].contains(&name.as_str())
         });
         let ticket = self.session.exec(self.runner.shell(), &line, None);
-        let extras = self.article.extras.get(&self.runs.len());
-        if let Some(seconds) = extras.and_then(|extras| extras.wait) {
+        if let Some(seconds) = self.article.steps[self.runs.len()].wait {
             self.advance_time(Micros::from_secs(seconds));
         }
         self.current = Some(RunningCommand {
@@ -383,6 +383,7 @@ impl ArticleChecker {
             is_cluster_whole: cluster.voters_up == cluster.voters && !self.has_injected_fault,
             command_line: outcome.line.clone(),
             substitutions: outcome.substitutions.clone(),
+            #[cfg(test)]
             has_own_shell: outcome.is_running,
             stdin_lines: outcome.input.clone(),
             seconds_to_last_expiry: seconds_to_expiries(&self.session).pop(),

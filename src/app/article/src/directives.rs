@@ -4,7 +4,7 @@ use crate::{
     Article, Block, BlockSpan, SpanKind,
     go_blocks::{self, GoFile},
     options::{self, BlockOptions},
-    plan::StepExtras,
+    plan::PlannedCommand,
 };
 use paste::{Command, ParsedText, Parser, PieceKind};
 
@@ -25,7 +25,7 @@ impl Article {
         block: &Block,
         from: usize,
         command: Command,
-        extras: StepExtras,
+        complete: impl FnOnce(&mut PlannedCommand),
     ) -> BlockSpan {
         let line = block
             .rows
@@ -33,7 +33,7 @@ impl Article {
             .or(block.rows.last())
             .map_or(0, |row| row.0);
         let index = self.add_command(&[(line, command.line.clone())], command);
-        self.extras.insert(index, extras);
+        complete(&mut self.steps[index]);
         BlockSpan {
             from,
             count: 0,
@@ -68,11 +68,8 @@ impl Article {
                 line: format!("sleep {seconds}"),
                 ..Command::default()
             };
-            let extras = StepExtras {
-                wait: Some(seconds),
-                ..StepExtras::default()
-            };
-            self.add_implied_command(block, 0, command, extras)
+
+            self.add_implied_command(block, 0, command, |step| step.wait = Some(seconds))
         });
         wait.into_iter().collect()
     }
@@ -92,11 +89,9 @@ impl Article {
             .flat_map(|text| parser.parse_paste(text).pieces)
         {
             if let PieceKind::Command(command) = piece.part {
-                let extras = StepExtras {
-                    is_hidden: true,
-                    ..StepExtras::default()
-                };
-                spans.push(self.add_implied_command(block, from, command, extras));
+                spans.push(
+                    self.add_implied_command(block, from, command, |step| step.is_hidden = true),
+                );
             }
         }
         spans
@@ -158,19 +153,16 @@ impl Article {
             line: format!("go run {}", file.name),
             ..Command::default()
         };
-        let extras = StepExtras {
-            go_file: Some(file),
-            ..StepExtras::default()
-        };
+
         BlockSpan {
             count,
-            ..self.add_implied_command(block, 0, command, extras)
+            ..self.add_implied_command(block, 0, command, |step| step.go_file = Some(file))
         }
     }
 
     /// Gives each `go run` command from `first_step` on the program that the article shows for it.
     pub(super) fn attach_go_files(&mut self, blocks: &[Block], first_step: usize) {
-        for (index, step) in self.steps.iter_mut().enumerate().skip(first_step) {
+        for step in self.steps.iter_mut().skip(first_step) {
             let line = &mut step.command.line;
             if let Some(target) = go_blocks::run_target(line)
                 && let Some(file) = go_blocks::file_for_command(blocks, step.block, target)
@@ -181,7 +173,7 @@ impl Article {
                     1,
                 );
                 step.command.needs = None;
-                self.extras.entry(index).or_default().go_file = Some(file);
+                step.go_file = Some(file);
             }
         }
     }
@@ -198,9 +190,9 @@ impl Article {
             if let Some(step) = current
                 && rows.any(|row| row.1.starts_with("^C"))
             {
-                let extras = self.extras.entry(step).or_default();
-                extras.is_stopped_watch = self.steps[step].command.line.contains(" watch ");
-                extras.is_interrupted = !extras.is_stopped_watch;
+                let step = &mut self.steps[step];
+                step.is_stopped_watch = step.command.line.contains(" watch ");
+                step.is_interrupted = !step.is_stopped_watch;
             }
             // A `^C` before this command's prompt has ended the previous one.
             if let SpanKind::Command(step) = span.what {

@@ -130,11 +130,7 @@ impl ArticleChecker {
             self.runs[index].missing_requirement = None;
             self.runs[index].skip_reason = Some(self.explain_unseen_events(index));
         }
-        let go_file = self
-            .article
-            .extras
-            .get(&index)
-            .and_then(|extra| extra.go_file.as_ref());
+        let go_file = self.article.steps[index].go_file.as_ref();
         let error = go_file.and_then(|file| compile_error(&file.name, &self.runs[index].output));
         match error.map(str::to_owned) {
             Some(error) if self.is_broken_go_program(index) => {
@@ -147,9 +143,9 @@ impl ArticleChecker {
 
     /// Whether a command runs a whole Go program that real Go would reject too.
     pub(super) fn is_broken_go_program(&self, index: usize) -> bool {
-        let extras = self.article.extras.get(&index);
-        extras
-            .and_then(|extras| extras.go_file.as_ref())
+        self.article.steps[index]
+            .go_file
+            .as_ref()
             .is_some_and(|file| {
                 let output = &self.runs[index].output;
                 let blocks = self.article.blocks.iter().map(|(block, _)| block);

@@ -57,4 +57,4 @@ pub use plan::{Article, BlockSpan, OutputPlacement, PlannedCommand, SpanKind};
 pub use preconditions::PreexistingKey;
 pub use runner::{Mode, Outcome, Runner, RunnerRequest};
 pub use text::{Block, BlockKind, Row};
-pub use verdict::{Advice, CannotRunReason, ReplayCommand, SkipReason, Summary, Verdict};
+pub use verdict::{Advice, CannotRunReason, SkipReason, Summary, Verdict};

@@ -36,25 +36,9 @@ pub struct Article {
     pub(super) labeled_outputs: BTreeSet<usize>,
     /// The pauses that the text describes, by the index of the command that they precede.
     pub(super) pauses: BTreeMap<usize, Pause>,
-    /// By the index of the command.
-    pub(super) extras: BTreeMap<usize, StepExtras>,
     /// The cluster's settings, and the number of the line that has them.
     pub(super) settings: Option<(usize, String)>,
     pub(super) advice: Vec<(usize, Advice)>,
-}
-
-/// More about a command. [`PlannedCommand`] is frozen.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct StepExtras {
-    /// Whether the command comes from the `run` option.
-    pub is_hidden: bool,
-    /// The seconds of the `wait` option, if the command comes from there.
-    pub wait: Option<u64>,
-    /// Whether the author ended the command with `^C`.
-    pub is_interrupted: bool,
-    /// Whether the command is a watch with a `^C`. The writes that it shows may come later in the article.
-    pub is_stopped_watch: bool,
-    pub go_file: Option<GoFile>,
 }
 
 /// The directory of kubeadm's certificates and manifests. An article that mentions it may target a
@@ -103,6 +87,15 @@ pub struct PlannedCommand {
     /// The commands that the surrounding prose says to run in another terminal while this one
     /// blocks.
     pub meanwhile: Vec<String>,
+    /// Whether the command comes from the `run` option.
+    pub(super) is_hidden: bool,
+    /// The seconds of the `wait` option, if the command comes from there.
+    pub(super) wait: Option<u64>,
+    /// Whether the author ended the command with `^C`.
+    pub(super) is_interrupted: bool,
+    /// Whether the command is a watch with a `^C`. The writes that it shows may come later in the article.
+    pub(super) is_stopped_watch: bool,
+    pub(super) go_file: Option<GoFile>,
 }
 
 /// The place where the article shows a command's expected output. It determines how confidently the
@@ -381,6 +374,11 @@ impl Article {
             comment: CommentStyle::default(),
             given: std::mem::take(&mut self.pending_keys),
             meanwhile: Vec::new(),
+            is_hidden: false,
+            wait: None,
+            is_interrupted: false,
+            is_stopped_watch: false,
+            go_file: None,
         };
         if let [(line, text)] = rows
             && let Some((output, marked)) = comments::inline_output(text, &self.steps)

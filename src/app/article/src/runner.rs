@@ -15,7 +15,6 @@ use crate::{
     go_blocks::{self, GoCompleter},
     linger, passwords,
     pause::{Pause, find_witness},
-    plan::StepExtras,
 };
 use session::{
     Input, Session,
@@ -112,7 +111,6 @@ enum Stage {
 pub struct Runner {
     steps: Vec<PlannedCommand>,
     pauses: BTreeMap<usize, Pause>,
-    extras: BTreeMap<usize, StepExtras>,
     complete_go: GoCompleter,
     /// The leases that existed when the current Go program started.
     older_leases: Vec<LeaseId>,
@@ -149,7 +147,6 @@ impl Runner {
         Self {
             steps: article.steps.clone(),
             pauses: article.pauses.clone(),
-            extras: article.extras.clone(),
             complete_go: go_blocks::default_completer,
             older_leases: Vec::new(),
             linger_until: None,
@@ -406,7 +403,7 @@ impl Runner {
             Stage::SetUp => {
                 self.setup.extend(adapter.setup_commands(&context));
                 self.stage = Stage::Pause;
-                let file = self.extras.get(&index)?.go_file.as_ref()?;
+                let file = self.steps[index].go_file.as_ref()?;
                 let source =
                     (self.complete_go)(&file.source).unwrap_or_else(|| file.source.clone());
                 return Some(RunnerRequest::Apply(Input::File {
@@ -486,11 +483,7 @@ impl Runner {
         if step.shows_output()
             && let Some((shell, first_line)) = adapter.shells.find_repeated(&line, step, session)
         {
-            let is_interrupted = self
-                .extras
-                .get(&outcome.step)
-                .is_some_and(|extras| extras.is_interrupted);
-            let interrupt = is_interrupted.then(|| Input::Interrupt {
+            let interrupt = step.is_interrupted.then(|| Input::Interrupt {
                 shell: shell.clone(),
             });
             let outcome = Outcome {
@@ -509,7 +502,7 @@ impl Runner {
             .shells
             .record_start(&self.shell, &line, step, outcome.first_line);
         (self.linger_until, self.interrupted_at) = (None, None);
-        if self.extras.contains_key(&outcome.step) {
+        if step.go_file.is_some() || step.is_interrupted {
             self.older_leases = session
                 .leases()
                 .leases
@@ -527,8 +520,8 @@ impl Runner {
         let Stage::Running(outcome) = &self.stage else {
             return None;
         };
-        let (extras, step) = (self.extras.get(&outcome.step)?, &self.steps[outcome.step]);
-        let (now, is_go) = (session.now(), extras.go_file.is_some());
+        let step = &self.steps[outcome.step];
+        let (now, is_go) = (session.now(), step.go_file.is_some());
         let may_never_exit = match session.shell_state(&self.shell)? {
             ShellState::Idle | ShellState::Reading => return None,
             ShellState::Holding => true,
@@ -537,7 +530,7 @@ impl Runner {
                     || (is_go || step.command.holds) && self.running_time(now) >= BLOCKED_AFTER
             }
         };
-        if !may_never_exit || self.is_blocked || !(is_go || extras.is_interrupted) {
+        if !may_never_exit || self.is_blocked || !(is_go || step.is_interrupted) {
             return None;
         }
         let until = *self.linger_until.get_or_insert_with(|| {
@@ -545,14 +538,14 @@ impl Runner {
                 session,
                 step,
                 outcome,
-                extras.is_interrupted,
+                step.is_interrupted,
                 &self.older_leases,
             )
         });
         if now < until {
             return Some(RunnerRequest::Wait);
         }
-        if extras.is_interrupted && self.interrupted_at.is_none() {
+        if step.is_interrupted && self.interrupted_at.is_none() {
             self.interrupted_at = Some(now);
             let shell = self.shell.clone();
             return Some(RunnerRequest::Apply(Input::Interrupt { shell }));
@@ -619,11 +612,7 @@ impl Runner {
             adapter.learn_grant(step, &output);
             outcome.differs = !comparison.has_no_differences();
         }
-        if let Some(file) = self
-            .extras
-            .get(&outcome.step)
-            .and_then(|extras| extras.go_file.as_ref())
-        {
+        if let Some(file) = &self.steps[outcome.step].go_file {
             let output = read_output(session, &shell, outcome.first_line);
             outcome.is_invalid_go = go_blocks::compile_error(&file.name, &output).is_some();
         }

@@ -11,7 +11,6 @@ use super::{
     overlooked::looks_like_etcd_command,
     plan::OutputPlacement,
 };
-use lesson::LEASE;
 use paste::Change;
 use session::view::HintKind;
 use shell::grammar::is_assignment;
@@ -264,32 +263,6 @@ impl ArticleChecker {
         self.runs.get(index).map_or(&[], |run| &run.substitutions)
     }
 
-    /// Returns the command at `index`, rewritten so that the user's own session for this article
-    /// can run it. Returns `None` if the command needs the author's environment. Every lease becomes
-    /// `$LEASE`, so use a [`Runner`](crate::Runner) for articles with several leases.
-    pub fn replay_command(&self, index: usize) -> Option<ReplayCommand> {
-        let step = self.article.steps.get(index)?;
-        if step.command.needs.is_some() {
-            return None;
-        }
-        let run = self.runs.get(index);
-        let mut text =
-            run.map_or_else(|| step.command.line.clone(), |run| run.command_line.clone());
-        // The lease has a different ID in the other session.
-        let leases = self
-            .substitutions(index)
-            .iter()
-            .filter(|substitution| substitution.lease);
-        for lease in leases {
-            text = text.replace(&lease.to, LEASE);
-        }
-        Some(ReplayCommand {
-            text,
-            holds: run.map_or(step.command.holds, |run| run.has_own_shell),
-            answers: run.map_or_else(Vec::new, |run| run.stdin_lines.clone()),
-        })
-    }
-
     /// Returns the lines that were neither run nor compared, although they could be commands or the
     /// start of a block of output.
     pub fn ignored_lines(&self) -> Vec<&Row> {
@@ -337,17 +310,6 @@ impl ArticleChecker {
         let verdicts: Vec<Verdict> = indexes.map(|index| self.verdict(index)).collect();
         Summary::from_verdicts(&verdicts)
     }
-}
-
-/// One of an article's commands, prepared to run in the user's own session.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ReplayCommand {
-    /// The command line, in which `$LEASE` stands for the most recently granted lease.
-    pub text: String,
-    /// Whether the command blocks, and so needs a shell of its own.
-    pub holds: bool,
-    /// The lines to type into the command's stdin, such as passwords.
-    pub answers: Vec<String>,
 }
 
 impl Summary {

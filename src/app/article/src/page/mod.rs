@@ -67,8 +67,8 @@ impl Article {
                 if steps.contains(&step) && self.labeled_outputs.contains(&step)))
         });
         let go_files = || {
-            let extras = self.extras.iter();
-            extras.filter_map(|(step, extra)| Some((*step, extra.go_file.as_ref()?)))
+            let steps = self.steps.iter().enumerate();
+            steps.filter_map(|(index, step)| Some((index, step.go_file.as_ref()?)))
         };
         let is_inside = |line: usize| block.rows.iter().any(|row| row.0 == line);
         let skipped = self.skipped_lines().iter().filter(|row| is_inside(row.0));
@@ -88,16 +88,14 @@ impl Article {
 
     /// Whether the command with this index comes from a block's `run` option.
     pub fn is_hidden(&self, step: usize) -> bool {
-        self.extras.get(&step).is_some_and(|extra| extra.is_hidden)
+        self.steps.get(step).is_some_and(|step| step.is_hidden)
     }
 
     /// If the command with this index is a watch that the author stopped with `^C`, returns the number of events
     /// that it had printed.
     pub fn events_before_interrupt(&self, step: usize) -> Option<usize> {
-        self.extras
-            .get(&step)
-            .filter(|extra| extra.is_stopped_watch)?;
-        let rows = self.steps[step].printed.iter().map(|(_, row)| row.trim());
+        let step = self.steps.get(step).filter(|step| step.is_stopped_watch)?;
+        let rows = step.printed.iter().map(|(_, row)| row.trim());
         Some(
             rows.filter(|row| ["PUT", "DELETE"].contains(row) || row.starts_with("{\"Header\""))
                 .count(),
@@ -106,7 +104,7 @@ impl Article {
 
     /// Returns the Go source that the command with this index runs, as the article shows it.
     pub fn go_source(&self, step: usize) -> Option<&str> {
-        Some(&self.extras.get(&step)?.go_file.as_ref()?.source)
+        Some(&self.steps.get(step)?.go_file.as_ref()?.source)
     }
 }
 
