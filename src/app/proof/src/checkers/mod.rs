@@ -34,7 +34,6 @@ use self::{
     reads::FreshnessChecker,
 };
 use sim::{Node, ProtocolEvent, ProtocolEventKind, World};
-use units::Index;
 
 /// The invariant checker for one simulation. It can start observing at the beginning or at any
 /// later time.
@@ -106,11 +105,6 @@ impl Checker {
     /// Returns the number of terms that have had a leader so far.
     pub fn terms_with_leader(&self) -> usize {
         self.elections.terms_with_leader()
-    }
-
-    /// Returns the highest index that any member is known to have committed.
-    pub fn highest_committed_index(&self) -> Index {
-        self.ledger.last_committed()
     }
 
     fn check_member(&mut self, member_index: usize, node: &Node, world: &World) -> CheckResult {

@@ -1,6 +1,6 @@
 //! Parses a conformance test case into steps. It must not depend on how the steps are run.
 
-use super::{directive::Directive, extra_directive::ExtraDirective, shell_script};
+use super::{directive::Directive, shell_script};
 use units::Release;
 
 /// A parsed conformance test case.
@@ -131,13 +131,9 @@ impl Case {
 
     /// Returns whether the case has a `@cut` or `@isolate` directive.
     pub fn cuts_links(&self) -> bool {
-        self.steps.iter().any(|step| match &step.action {
-            Action::Direct(directive) => matches!(
-                ExtraDirective::decode(directive),
-                Some(ExtraDirective::Cut(_))
-            ),
-            Action::Run { .. } | Action::Start { .. } => false,
-        })
+        self.steps
+            .iter()
+            .any(|step| matches!(step.action, Action::Direct(Directive::Cut(_))))
     }
 
     /// Returns the cluster setup that the case requires, collected from directives anywhere in the

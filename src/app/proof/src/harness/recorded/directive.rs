@@ -1,7 +1,7 @@
 //! Parses the `@` directives of a conformance test case. It must not depend on how they are
-//! executed. The directives for partitions, such as `@cut`, are in `extra_directive.rs`.
+//! executed.
 
-use super::extra_directive::ExtraDirective;
+use super::links::Links;
 use ctl::job::{Output, Signal};
 use units::{Micros, Release};
 
@@ -22,8 +22,7 @@ pub enum Directive {
     Tls,
     /// `@env NAME=VALUE`: sets an environment variable, or unsets it if the value is empty.
     Environment(String, String),
-    /// `@set NAME=VALUE`: sets a case variable. If the name starts with `@`, this instead holds a
-    /// directive that has no variant of its own, such as `@cut`, and its arguments.
+    /// `@set NAME=VALUE`: sets a case variable.
     Set(String, String),
     /// `@capture NAME REGEX` or `@capture-hex NAME REGEX`: stores part of the last step's output in
     /// a variable.
@@ -67,6 +66,18 @@ pub enum Directive {
     /// `@await-leader`: waits until the running members agree on a running leader. During a
     /// partition, the leader must reach a quorum, and only the members that it reaches must agree.
     AwaitLeader,
+    /// `@cut A B`, `@cut A > B` or `@isolate M`: silently drops the packets on these links. Clients
+    /// can still reach every member.
+    Cut(Links),
+    /// `@heal`, `@heal A B` or `@heal A > B`: stops dropping packets, and returns immediately.
+    Heal(Links),
+    /// `@await-rejoin`: after all links are healed, waits until the stalled messages have arrived
+    /// and every running member has caught up with the leader. Real members need several seconds,
+    /// because TCP backs off during a cut.
+    AwaitRejoin,
+    /// `@one-of N`: the next result may equal any of the previous `N` results. If it does, the
+    /// transcript does not say which.
+    OneOf(usize),
     /// `@sort`: sorts the next step's output lines, because their order is undefined.
     Sort,
     /// `@keep KIND`: compares values of these kinds exactly instead of masking them.
@@ -181,6 +192,20 @@ impl Directive {
             "node-resume" => Ok(Self::Node(parse_number(verb, rest)?, NodeAction::Resume)),
             "leader" => Ok(Self::Leader(parse_number(verb, rest)?)),
             "await-leader" => Ok(Self::AwaitLeader),
+            "cut" => Links::parse_pair(rest)
+                .map(Self::Cut)
+                .ok_or_else(|| "@cut needs two different members, as in 1 2 or 1 > 2".into()),
+            "isolate" => Ok(Self::Cut(Links::Of(parse_number(verb, rest)?))),
+            "heal" if rest.is_empty() => Ok(Self::Heal(Links::All)),
+            "heal" => Links::parse_pair(rest).map(Self::Heal).ok_or_else(|| {
+                "@heal needs no arguments or two different members, as in 1 2 or 1 > 2".into()
+            }),
+            "await-rejoin" if rest.is_empty() => Ok(Self::AwaitRejoin),
+            "await-rejoin" => Err("@await-rejoin takes no arguments".into()),
+            "one-of" => match parse_number(verb, rest)? {
+                0 => Err("@one-of needs a positive number of results".into()),
+                count => Ok(Self::OneOf(count)),
+            },
             "sort" => Ok(Self::Sort),
             "keep" => rest
                 .split_whitespace()
@@ -194,8 +219,7 @@ impl Directive {
             "mkops" => {
                 parse_name_and_count(verb, rest).map(|(name, n)| Self::MakeOperations(name, n))
             }
-            _ => ExtraDirective::encode(verb, rest)
-                .unwrap_or_else(|| Err(format!("unknown directive @{verb}"))),
+            _ => Err(format!("unknown directive @{verb}")),
         }
     }
 }
@@ -269,7 +293,7 @@ fn parse_seconds(text: &str) -> Result<Micros, String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Directive, Keep, NodeAction, Output, Signal};
+    use super::{Directive, Keep, Links, NodeAction, Output, Signal};
     use units::Micros;
 
     #[test]
@@ -333,11 +357,40 @@ mod tests {
                 "keep hash rem",
                 Directive::Keep(vec![Keep::Hash, Keep::Remaining]),
             ),
+            ("cut 1 3", Directive::Cut(Links::Between(1, 3))),
+            ("cut  3 > 1 ", Directive::Cut(Links::OneWay(3, 1))),
+            ("isolate 2", Directive::Cut(Links::Of(2))),
+            ("heal", Directive::Heal(Links::All)),
+            ("heal 2 > 1", Directive::Heal(Links::OneWay(2, 1))),
+            ("await-rejoin", Directive::AwaitRejoin),
+            ("one-of 3", Directive::OneOf(3)),
             ("mask a b", Directive::Mask("a b".into())),
             ("mkfile big 2000", Directive::MakeFile("big".into(), 2000)),
         ];
         for (text, expected) in table {
             assert_eq!(Directive::parse(text), Ok(expected), "@{text}");
+        }
+    }
+
+    #[test]
+    fn invalid_partition_directives_are_rejected() {
+        let invalid = [
+            "cut",
+            "cut 1",
+            "cut 1 1",
+            "cut 1 < 2",
+            "cut 1 2 3",
+            "cut a b",
+            "isolate",
+            "isolate 1 2",
+            "heal 1",
+            "await-rejoin 1",
+            "one-of 0",
+        ];
+        for text in invalid {
+            let error = Directive::parse(text).expect_err(text);
+            let verb = text.split(' ').next().unwrap_or_default();
+            assert!(error.starts_with(&format!("@{verb} ")), "{error}");
         }
     }
 

@@ -11,9 +11,9 @@ mod case_run;
 mod compare;
 mod cut_links;
 mod directive;
-mod extra_directive;
 mod flags;
 mod http;
+mod links;
 mod one_of;
 mod player;
 mod rules;
@@ -27,6 +27,7 @@ pub use case_run::CaseRun;
 pub use compare::diff_transcripts;
 pub use cut_links::{CutLinks, STALLED_MESSAGE_WAIT, START_WAIT_DURING_CUT};
 pub use directive::{Directive, GRACEFUL_STOP_TIMEOUT, Keep, NodeAction};
+pub use links::Links;
 pub use player::{
     BACKGROUND_OUTPUT_WAIT, Line, Outcome, Output, Player, ROOT_USER_FLAG, STEP_TIMEOUT,
 };

@@ -11,8 +11,8 @@ use super::{
     case_run::CaseRun,
     cut_links::CutLinks,
     directive::{Directive, NodeAction},
-    extra_directive::{ExtraDirective, Links},
     http,
+    links::Links,
     one_of::PossibleResults,
     player::{Line, Outcome, Player},
     rules::Rules,
@@ -115,10 +115,7 @@ impl<P: Player> Runner<P> {
             Action::Start { name, text, stdin } => {
                 self.start_background_command(name, text, stdin).map(Some)
             }
-            Action::Direct(directive) => match ExtraDirective::decode(directive) {
-                Some(extra) => self.run_extra_directive(extra).map(|()| None),
-                None => self.run_directive(directive),
-            },
+            Action::Direct(directive) => self.run_directive(directive),
         };
         result.map_err(|text| CaseError {
             line: step.line,
@@ -306,6 +303,11 @@ impl<P: Player> Runner<P> {
                 self.player.move_leader(*member)?;
             }
             Directive::AwaitLeader => self.player.await_leader()?,
+            Directive::Cut(links) => self.set_links(*links, true)?,
+            Directive::Heal(links) => self.set_links(*links, false)?,
+            Directive::AwaitRejoin if self.cuts.is_empty() => self.player.await_rejoin()?,
+            Directive::AwaitRejoin => return Err("heal all links before @await-rejoin".to_owned()),
+            Directive::OneOf(count) => self.possible_results.expect_one_of(*count)?,
             Directive::Sort => self.sort_next = true,
             Directive::Keep(kinds) => self.rules.disable_masking_of(kinds),
             Directive::Mask(pattern) => self
@@ -319,16 +321,6 @@ impl<P: Player> Runner<P> {
             }
         }
         Ok(None)
-    }
-
-    fn run_extra_directive(&mut self, directive: ExtraDirective) -> Result<(), String> {
-        match directive {
-            ExtraDirective::Cut(links) => self.set_links(links, true),
-            ExtraDirective::Heal(links) => self.set_links(links, false),
-            ExtraDirective::AwaitRejoin if self.cuts.is_empty() => self.player.await_rejoin(),
-            ExtraDirective::AwaitRejoin => Err("heal all links before @await-rejoin".to_owned()),
-            ExtraDirective::OneOf(count) => self.possible_results.expect_one_of(count),
-        }
     }
 
     fn set_links(&mut self, links: Links, is_cut: bool) -> Result<(), String> {
