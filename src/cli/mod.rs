@@ -30,7 +30,7 @@ mod sheet;
 mod text;
 mod visits;
 
-use std::{env, process::ExitCode};
+use std::process::ExitCode;
 
 pub use args::command;
 use args::{Command, MaintainerCommand, UserCommand};
@@ -94,11 +94,8 @@ fn run_maintainer_command(command: MaintainerCommand) -> ExitCode {
 fn report_usage_error(error: &clap::Error) -> ExitCode {
     // Printing fails only if nobody is reading.
     drop(error.print());
-    let is_export = env::args_os().nth(1).is_some_and(|name| name == "export");
     match error.kind() {
         ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => ExitCode::SUCCESS,
-        // Released versions exit with 1 for an unknown export format.
-        ErrorKind::InvalidValue if is_export => ExitCode::FAILURE,
         _ => ExitCode::from(USAGE_ERROR),
     }
 }
