@@ -47,11 +47,6 @@ impl AppendOnlyFile {
     pub const fn end(&self) -> u64 {
         self.first + self.commands.len() as u64
     }
-
-    /// Returns the number of commands that a power failure would lose.
-    pub const fn unsynced_count(&self) -> u64 {
-        self.end() - self.synced_end
-    }
 }
 
 /// A write to one of a process's files. It is visible to readers immediately, but an `Append` is

@@ -313,11 +313,6 @@ impl Server {
             .map(|following| (&following.primary, following.link))
     }
 
-    /// Returns the replication ID and the replication offset in bytes.
-    pub const fn replication_position(&self) -> (Id, u64) {
-        (self.history.id, self.history.end)
-    }
-
     /// Returns each replica's address and the offset it has acknowledged.
     pub fn replicas(&self) -> impl Iterator<Item = (&Address, u64)> {
         self.replicas

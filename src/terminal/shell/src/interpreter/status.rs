@@ -138,14 +138,6 @@ impl Interpreter {
             .unwrap_or(false)
     }
 
-    /// Returns the command text of the foreground job that runs until interrupted, such as a watch,
-    /// if there is one.
-    pub fn blocking_job_title(&self) -> Option<&str> {
-        self.foreground_jobs()
-            .find(|job| job.runs_until_interrupted())
-            .map(Job::title)
-    }
-
     /// Returns the running Go program, if any. A foreground program takes precedence over a
     /// background one.
     pub fn go_program(&self) -> Option<&GoProgram> {
