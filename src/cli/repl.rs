@@ -18,7 +18,7 @@ use ctl::job::Output;
 use proof::harness::recorded::{
     Action, CaseRun, CaseSetup, CaseStep, Directive, Outcome, Parser, Player, Runner, StepOutcome,
 };
-use session::{Refusal, script::unitless_time_warnings};
+use session::Refusal;
 use shell::grammar::{is_incomplete_script, split_logical_lines};
 use units::{Micros, strip_ansi_escapes};
 
@@ -188,9 +188,6 @@ pub(super) fn clean_line(line: &str, typed: &str) -> String {
 
 fn start(shape: &CaseSetup, interactive: bool) -> Result<Runner<CaseRun>> {
     let mut cluster = CaseRun::new(shape).map_err(anyhow::Error::msg)?;
-    for warning in unitless_time_warnings(shape.world.as_deref().unwrap_or_default()) {
-        errln!("warning: {warning}");
-    }
     if shape.members > 1 {
         cluster.advance(WARM_UP);
     }

@@ -88,12 +88,6 @@ pub(super) fn warn_about_script(path: &str, playback: &Playback) {
              If it is complete, add a last line such as: end +1000"
         );
     }
-    if playback.lacks_release() {
-        super::output::errln!(
-            "{path}: note: the script names no release, so it gets etcd 3.5 with some early bugs of \
-             the simulator. Add release=3.7 or release=3.5 to its first line"
-        );
-    }
 }
 
 /// Yields each line of standard input as soon as it arrives, or an error if the input is not text.

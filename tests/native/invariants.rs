@@ -242,11 +242,8 @@ fn script_of_a_random_run_replays_to_the_same_state() {
         run.run_to_end().expect("the run violates no invariant");
         let script = script::write(&plan.config, run.performed_actions(), plan.end, &[]);
         let session = Session::from_script(&script).expect("the script can be played");
-        let mut replayed = Run::new(
-            script::parse(&script)
-                .expect("the checker can replay the script")
-                .0,
-        );
+        let mut replayed =
+            Run::new(script::parse(&script).expect("the checker can replay the script"));
         replayed
             .run_to_end()
             .expect("the run violates no invariant");

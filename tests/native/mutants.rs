@@ -93,9 +93,7 @@ fn each_counterexample_violates_its_invariant_with_the_rule_disabled() {
 fn no_counterexample_violates_anything_with_the_rule_enabled() {
     for Counterexample { name, text, .. } in load_counterexamples() {
         let mutant = Mutant::find_by_name(&name).expect("a counterexample is named after its rule");
-        let mut plan = script::parse(&text)
-            .expect("a saved counterexample is a valid script")
-            .0;
+        let mut plan = script::parse(&text).expect("a saved counterexample is a valid script");
         mutant.set_rule_disabled(&mut plan.config, false);
         assert_eq!(Run::new(plan).run_to_end().err(), None, "{name}");
     }
@@ -110,9 +108,7 @@ fn every_line_of_a_counterexample_is_necessary() {
         text,
     } in load_counterexamples()
     {
-        let plan = script::parse(&text)
-            .expect("a saved counterexample is a valid script")
-            .0;
+        let plan = script::parse(&text).expect("a saved counterexample is a valid script");
         for index in 0..plan.acts.len() {
             let mut shorter = plan.clone();
             let (_, act) = shorter.acts.remove(index);

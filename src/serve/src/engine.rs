@@ -45,7 +45,7 @@ pub(crate) struct Engine {
 }
 
 /// Creates a session whose cluster is ready for clients and whose clocks start from the real time.
-fn new_session(mut config: sim::Settings) -> Session {
+fn new_session(mut config: sim::Config) -> Session {
     let now = SystemTime::now().duration_since(UNIX_EPOCH);
     config.unix = Micros::from_secs(now.unwrap_or_default().as_secs());
     let mut session = ready_session(config);
@@ -56,7 +56,7 @@ fn new_session(mut config: sim::Settings) -> Session {
 }
 
 impl Engine {
-    pub(crate) fn new(config: sim::Settings) -> Self {
+    pub(crate) fn new(config: sim::Config) -> Self {
         let session = new_session(config);
         let statuses = member_statuses_if_changed(&session, 0, &[]).unwrap_or_default();
         Self {
@@ -77,7 +77,7 @@ impl Engine {
     /// Connections to healthy members stay open, so that a client can go on without noticing. All
     /// others are closed, because a frozen member's connection may hold requests for the old cluster.
     fn reset(&mut self) {
-        self.session = new_session(self.session.world().settings());
+        self.session = new_session(self.session.world().config().clone());
         (self.created_at, self.skipped_time) = (Instant::now(), self.session.now());
         (self.budget, self.is_recording_cut) = (HistoryBudget::HEADLESS, false);
         self.pending.end_calls();

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::{Result, anyhow, ensure};
 use etcd::AutoCompaction;
-use sim::Settings;
+use sim::Config;
 use units::{Micros, golang::Nanos};
 
 use crate::args::EtcdFlags;
@@ -16,7 +16,7 @@ const MIN_WATCH_PROGRESS: Micros = Micros::from_ms(100);
 const MAX_ELECTION_TIMEOUT: Micros = Micros::from_secs(50);
 
 impl EtcdFlags {
-    pub(crate) fn apply_to(&self, config: &mut Settings) -> Result<()> {
+    pub(crate) fn apply_to(&self, config: &mut Config) -> Result<()> {
         fn set<T>(setting: &mut T, value: Option<T>) {
             if let Some(value) = value {
                 *setting = value;

@@ -6,7 +6,7 @@ use anyhow::{Context as _, Result, anyhow, bail};
 use clap::{CommandFactory as _, Parser};
 use clap_complete::Shell;
 use session::script;
-use sim::{Delay, Delays, MemberConfig, Settings, normalized_host_port};
+use sim::{Config, Delay, Delays, MemberConfig, normalized_host_port};
 
 use crate::args::Args;
 
@@ -59,7 +59,7 @@ impl Limits {
 
 #[derive(Debug)]
 pub(crate) struct ServerConfig {
-    pub(crate) cluster: Settings,
+    pub(crate) cluster: Config,
     pub(crate) limits: Limits,
     /// One client port per member.
     pub(crate) ports: Vec<u16>,
@@ -88,10 +88,7 @@ impl ServerConfig {
         if let Some(problem) = script::usable_settings(&settings).1.first() {
             bail!("--settings: {problem}");
         }
-        for warning in script::unitless_time_warnings(&settings) {
-            eprintln!("etcdscope-serve: warning: --settings: {warning}");
-        }
-        let cluster = script::parse_new_settings(&settings);
+let cluster = script::parse_config(&settings);
         let mut cluster = cluster.map_err(|error| anyhow!("--settings: {error}"))?;
         if cluster.kubeadm {
             bail!("--settings: kubeadm=true needs TLS, which is not supported");

@@ -144,7 +144,7 @@ type Backend = (
 );
 
 /// Runs the session on a thread of this process, without the web app.
-fn start_headless(config: sim::Settings) -> Backend {
+fn start_headless(config: sim::Config) -> Backend {
     let engine = Engine::new(config);
     let members = engine.subscribe_to_port_statuses();
     let (request_sender, request_receiver) = mpsc::channel();
@@ -156,7 +156,7 @@ fn start_headless(config: sim::Settings) -> Backend {
 /// Starts serving the web app. The session runs in the browser tab that opens it.
 fn start_with_web_app(
     options: AppConfig,
-    config: &sim::Settings,
+    config: &sim::Config,
     is_custom: bool,
     secret: String,
 ) -> Result<Backend> {
@@ -166,7 +166,7 @@ fn start_with_web_app(
     if is_custom {
         url.push_str("&world=");
         url.extend(utf8_percent_encode(
-            &script::format_new_settings(config),
+            &script::format_config(config, false),
             NON_ALPHANUMERIC,
         ));
     }

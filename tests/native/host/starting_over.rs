@@ -1,12 +1,12 @@
 //! Tests for *Start over* and scenes, and for undoing them.
 
 use playground_logic::scene::PlaygroundScene;
-use session::script::parse_new_settings;
+use session::script::parse_config;
 
 use super::user::User;
 
-fn settings(members: usize) -> sim::Settings {
-    parse_new_settings(&format!("members={members}")).expect("the settings are valid")
+fn settings(members: usize) -> sim::Config {
+    parse_config(&format!("members={members}")).expect("the settings are valid")
 }
 
 fn playground_with_a_key() -> User {

@@ -3,13 +3,13 @@
 
 use super::*;
 use etcd::record::RecordKind;
-use session::script::{SettingProblem, parse_config, parse_settings, usable_settings};
+use session::script::{SettingProblem, parse_config, usable_settings};
 
 const REVISION_MODE: &str = "auto-compaction-mode=revision auto-compaction-retention=10";
 
 fn session_with(settings: &str) -> Session {
-    let settings = parse_settings(&format!("release=3.7 {settings}"));
-    Session::ready_with_settings(settings.expect("the settings are valid"))
+    let settings = parse_config(&format!("release=3.7 {settings}"));
+    Session::with_ready_cluster(settings.expect("the settings are valid"))
 }
 
 fn put_times(session: &mut Session, count: usize) {

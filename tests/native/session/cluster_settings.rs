@@ -1,7 +1,7 @@
 //! A cluster setting that cannot take effect is reported, and does not take the others with it.
 
 use proof::validator::find_ineffective_settings;
-use session::script::{Playback, parse_config, unitless_time_warnings, usable_settings};
+use session::script::{Playback, parse_config, usable_settings};
 
 #[test]
 fn unusable_setting_is_reported_and_the_others_stay() {
@@ -40,7 +40,7 @@ fn unusable_setting_is_reported_and_the_others_stay() {
 }
 
 #[test]
-fn only_a_version_6_script_rejects_a_member_count_out_of_range() {
+fn member_count_out_of_range_is_clamped_only_in_scripts_that_allowed_it() {
     let is_accepted =
         |version| Playback::new(&format!("etcdscope {version} release=3.7 members=9\n")).is_ok();
     assert_eq!([5, 6].map(is_accepted), [true, false]);
@@ -64,7 +64,7 @@ fn lesson_gets_a_warning_for_each_setting_without_effect() {
 }
 
 #[test]
-fn an_implausibly_short_time_without_a_unit_gets_a_warning() {
+fn a_duration_without_a_unit_is_rejected_with_an_example() {
     for (setting, meant) in [
         ("election=1500", "election=1500ms"),
         ("heartbeat=100", "heartbeat=100ms"),
@@ -72,12 +72,15 @@ fn an_implausibly_short_time_without_a_unit_gets_a_warning() {
         ("link=50+10", "link=50ms+10ms"),
         ("sync=2ms+1", "sync=2ms+1ms"),
     ] {
-        let warnings = unitless_time_warnings(&format!("members=5 {setting}"));
+        let (usable, warnings) = usable_settings(&format!("members=5 {setting}"));
+        assert_eq!(usable, "members=5");
+        assert!(parse_config(setting).is_err_and(|error| error.ends_with(meant)));
         assert!(
             matches!(&warnings[..], [only] if only.to_string().ends_with(meant)),
             "{warnings:?}"
         );
     }
-    let plausible = "election=1500000 heartbeat=100us link=4000+500 sync=0+0 apply=20";
-    assert_eq!(unitless_time_warnings(plausible), []);
+    let written = "release=3.7 unix=5 heartbeat=100us election=1500ms auth-token-ttl=2m link=4ms+500us sync=0+0";
+    let config = parse_config(written).expect("every duration has a unit");
+    assert_eq!(session::script::format_config(&config, false), written);
 }

@@ -182,29 +182,3 @@ fn goreman_restart_waits_until_the_member_is_running() {
     let node = session.world().node(0).expect("the member or shell exists");
     assert_eq!(node.exit(), Some(Exit::Killed));
 }
-
-#[test]
-fn goreman_stop_kills_immediately_when_no_release_is_set() {
-    let mut session = session_with_release(Release::Unnamed);
-    let member_index = leader_index(&session).expect("the cluster has a leader");
-    submit(
-        &mut session,
-        SHELL,
-        &format!("goreman run stop {}", member_index + 1),
-    );
-    let node = session
-        .world()
-        .node(member_index)
-        .expect("the member or shell exists");
-    assert_eq!(node.exit(), Some(Exit::Killed));
-    submit(
-        &mut session,
-        SHELL,
-        &format!("goreman run restart {}", member_index + 1),
-    );
-    let node = session
-        .world()
-        .node(member_index)
-        .expect("the member or shell exists");
-    assert_eq!((node.power(), node.epoch()), (Power::Up, 2));
-}

@@ -109,26 +109,6 @@ fn released_homework_is_graded_with_the_released_text() {
     );
 }
 
-/// Grading ignores a hash from another engine edition, so this compares the hashes directly.
-#[test]
-fn released_homework_replays_to_its_state_hash() {
-    let (database, mut diverged) = (lesson_database(), Vec::new());
-    for homework in releases().iter().flat_map(|release| submissions(release)) {
-        let mut playback = Playback::new(&homework.scripts[0]).expect("a valid script");
-        playback.supply_file(&database);
-        while !playback
-            .play_next_events(u64::MAX)
-            .expect("the script replays")
-        {}
-        let recorded = playback.script().hash.expect("the script has a hash");
-        if playback.into_session().hash() != recorded.state {
-            diverged.extend(homework.lesson);
-        }
-    }
-    // In the browser, `dd` of release 2926b7da printed a wrong speed.
-    assert_eq!(diverged, ["space"]);
-}
-
 #[test]
 fn session_and_homework_keep_their_edition() {
     let mut revised = all_lessons();

@@ -31,7 +31,6 @@ mod journal;
 mod key_history;
 mod lab_sheets;
 mod lecture_demos;
-mod legacy_input;
 mod lesson_drafts;
 mod lesson_editions;
 mod lesson_programs;

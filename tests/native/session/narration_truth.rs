@@ -2,7 +2,7 @@
 
 use super::*;
 use raft::Role;
-use session::script::parse_new_settings;
+use session::script::parse_config;
 use session::{
     play::narration::{Event, narrate},
     view::{SpanKind, TraceTarget, WriteStatus},
@@ -26,9 +26,9 @@ impl RandomRun {
         let (members, has_pre_vote) = (3 + seed % 2 * 2, !seed.is_multiple_of(3));
         let cuts = ["stall", "drop"][usize::from(seed.is_multiple_of(5))];
         let settings = format!("seed={seed} members={members} pre-vote={has_pre_vote} cuts={cuts}");
-        let settings = parse_new_settings(&settings).expect("the settings are valid");
+        let settings = parse_config(&settings).expect("the settings are valid");
         let mut run = Self {
-            session: Session::ready_with_settings(settings),
+            session: Session::with_ready_cluster(settings),
             states: Vec::new(),
             safe_writes: Vec::new(),
             puts: Vec::new(),

@@ -16,7 +16,7 @@ use session::{
         self,
         puzzle::{Game, Variant, puzzle_without_solution},
     },
-    script::parse_settings,
+    script::parse_config,
 };
 
 fn open(text: &str) -> Game {
@@ -288,11 +288,11 @@ fn hidden_answers_are_marked_with_the_teachers_copy() {
 
 #[test]
 fn settings_take_times_with_units() {
-    let parsed = parse_settings("election=2s heartbeat=50ms link=1ms+500us auth-token-ttl=5m")
+    let parsed = parse_config("election=2s heartbeat=50ms link=1ms+500us auth-token-ttl=5m")
         .expect("valid settings");
     assert_eq!(
         Ok(parsed),
-        parse_settings("election=2000000 heartbeat=50000 link=1000+500 auth-token-ttl=300000000")
+        parse_config("election=2000000 heartbeat=50000 link=1000+500 auth-token-ttl=300000000")
     );
     for invalid in [
         "election=1.5s",
@@ -300,6 +300,6 @@ fn settings_take_times_with_units() {
         "election=2sec",
         "election=99999999999999h",
     ] {
-        assert!(parse_settings(invalid).is_err(), "{invalid}");
+        assert!(parse_config(invalid).is_err(), "{invalid}");
     }
 }

@@ -2,14 +2,13 @@
 //! The `partition-*` conformance cases compare the same behavior with recordings of real etcd.
 
 use super::*;
-use session::{ALL_MEMBERS, play, script::parse_new_settings};
+use session::{ALL_MEMBERS, play, script::parse_config};
 use sim::STALLED_MESSAGES_MAX;
-use units::InputFormat;
 
 const ENDPOINTS: [&str; 3] = ["127.0.0.1:2379", "127.0.0.1:22379", "127.0.0.1:32379"];
 
 fn new_cluster(settings: &str) -> Session {
-    Session::ready_with_settings(parse_new_settings(settings).expect("the settings are valid"))
+    Session::with_ready_cluster(parse_config(settings).expect("the settings are valid"))
 }
 
 /// Returns a new cluster whose shells `api` and [`SHELL`] use all members, as the playground's do.
@@ -273,42 +272,4 @@ fn scripts_carry_stalling_from_version_9_on() {
         error.to_string().contains("needs script version 9"),
         "{error}"
     );
-}
-
-#[test]
-fn only_lessons_in_format_8_get_version_9_also_after_a_reload() {
-    let text =
-        |head: &str| format!("{head}\ntitle T\nstep\ntitle S\nsay S\n$ put a 1\nexpect put a\n");
-    for (head, format, stalls) in [
-        ("format 7", InputFormat::V8, false),
-        ("format 8", InputFormat::V9, true),
-        ("format 8\nworld cuts=drop", InputFormat::V9, false),
-        ("format 8\nworld raft=paper", InputFormat::V9, false),
-    ] {
-        let lesson = lesson::parse("a", &text(head)).expect("the lesson is valid");
-        let opened = play::open_custom(&lesson, &text(head)).expect("the lesson opens");
-        let reloaded = Session::from_script(&opened.script()).expect("the script replays");
-        for mut session in [opened, reloaded] {
-            run(&mut session, "true");
-            let world = session.world();
-            assert_eq!(
-                (world.input_format(), world.cuts_stall()),
-                (format, stalls),
-                "{head}"
-            );
-        }
-    }
-    assert!(lesson::parse("a", &text("format 7\nworld cuts=stall")).is_err());
-}
-
-/// Release 5d499bb9 wrote these sessions, which have cuts, disk faults and clients with all endpoints.
-#[test]
-fn version_8_sessions_with_faults_keep_their_hashes() {
-    for entry in std::fs::read_dir("tests/scripts/version-8").expect("the directory exists") {
-        let path = entry.expect("the directory is readable").path();
-        let script = std::fs::read_to_string(&path).expect("the script is readable");
-        let session = Session::from_script(&script).expect("the script replays");
-        let hash_line = format!("hash {:016x} ", session.hash());
-        assert!(script.contains(&hash_line), "{}", path.display());
-    }
 }

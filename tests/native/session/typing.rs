@@ -3,15 +3,15 @@
 use session::{
     ALL_MEMBERS,
     model::{ConsoleEntry, ConsoleQuery, EntryContent},
-    script::parse_new_settings,
+    script::parse_config,
 };
 
 use super::*;
 
 /// Returns a playground's cluster with these settings.
 pub(super) fn cluster(settings: &str) -> Session {
-    let settings = parse_new_settings(settings).expect("the settings are valid");
-    let mut session = Session::ready_with_settings(settings);
+    let settings = parse_config(settings).expect("the settings are valid");
+    let mut session = Session::with_ready_cluster(settings);
     let (shell, endpoint) = (SHELL.to_owned(), ALL_MEMBERS.to_owned());
     assert_eq!(
         session.apply_input(Input::Endpoint { shell, endpoint }),

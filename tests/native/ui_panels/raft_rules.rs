@@ -45,8 +45,8 @@ fn every_setting_has_a_label_and_its_values_round_trip() {
         }
         for (index, value) in values.iter().enumerate() {
             let setting = format!("{name}={value}");
-            let config = script::parse_settings(&setting).expect("the setting parses");
-            let formatted = script::format_settings(&config, false);
+            let config = script::parse_config(&setting).expect("the setting parses");
+            let formatted = script::format_config(&config, false);
             // The first value is the default and is omitted from scripts. The release is the
             // exception, because a script without one is treated as an old script.
             let is_omitted = index == 0 && *name != "release";

@@ -4,7 +4,7 @@ use etcd::api::{self, Error, Request, Response};
 use sim::{
     Config, Delay, Exit, Fault, FaultError, LinkFault, MembershipState, Power, ProcessFault, World,
 };
-use units::{InputFormat, Micros, NodeId};
+use units::{Micros, NodeId};
 
 use super::{
     call_endpoint, get_request, leader_index,
@@ -305,11 +305,10 @@ fn new_member_can_reuse_the_machine_of_a_removed_member() {
     call_endpoint(&mut world, "127.0.0.1:32379", put_request("a", "1")).expect("the same address");
 }
 
-/// Adds a learner, removes it and adds another, before infra3 receives these changes. Returns the
-/// number of machines after infra3 has caught up.
-fn count_machines_after_catching_up(format: InputFormat) -> usize {
+/// Adds a learner, removes it and adds another, before infra3 receives these changes.
+#[test]
+fn lagging_member_does_not_bring_back_a_removed_member() {
     let mut world = settled_world(Config::tutorial());
-    world.set_input_format(format);
     let what = LinkFault::Delay(Delay {
         base: Micros::from_ms(600),
         spread: Micros::ZERO,
@@ -332,14 +331,7 @@ fn count_machines_after_catching_up(format: InputFormat) -> usize {
     advance_secs(&mut world, 3);
     assert_running_members_agree(&world);
     assert_eq!(member_id(&world, 3), new);
-    world.nodes().len()
-}
-
-#[test]
-fn lagging_member_does_not_bring_back_a_removed_member() {
-    assert_eq!(count_machines_after_catching_up(InputFormat::default()), 4);
-    // Older scripts may refer to the extra machine.
-    assert_eq!(count_machines_after_catching_up(InputFormat::V8), 5);
+    assert_eq!(world.nodes().len(), 4);
 }
 
 #[test]

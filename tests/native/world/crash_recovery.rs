@@ -244,8 +244,4 @@ fn follower_sends_only_the_last_of_several_append_responses() {
     // fsync.
     assert_eq!(max_append_responses_per_packet(Release::V3_7), 2);
     assert_eq!(max_append_responses_per_packet(Release::V3_5), 2);
-    assert!(
-        max_append_responses_per_packet(Release::Unnamed) > 4,
-        "old visits do"
-    );
 }

@@ -154,11 +154,10 @@ struct RunningCommand {
 /// article needs one. The cluster token is set to `ARTICLE_FILE`, which identifies the session as
 /// created for an article.
 fn new_session(article: &mut Article, release: Release) -> Session {
-    let mut config = sim::Settings::from(Config::tutorial()).with_stalling_cuts(true);
+    let mut config = Config::tutorial();
     config.flags.release = release;
     if let Some((line, settings)) = &article.settings {
-        match session::script::parse_new_settings(&format!("release={} {settings}", release.name()))
-        {
+        match session::script::parse_config(&format!("release={} {settings}", release.name())) {
             Ok(chosen) => config = chosen,
             Err(error) => article.advice.push((*line, Advice::InvalidSettings(error))),
         }
@@ -167,7 +166,7 @@ fn new_session(article: &mut Article, release: Release) -> Session {
         (config.kubeadm, config.members) = (true, vec![Config::control_plane_member()]);
     }
     ARTICLE_FILE.clone_into(&mut config.token);
-    Session::ready_with_settings(config)
+    Session::with_ready_cluster(config)
 }
 
 /// Stores the article's text as a file in the session.

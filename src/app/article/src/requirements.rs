@@ -30,7 +30,6 @@ pub(super) fn requirement_from_notice(text: &str) -> Option<String> {
         Notice::FlagsNotSimulated(_)
         | Notice::OtherClusterRuns(_)
         | Notice::ProxyNotSimulated(_)
-        | Notice::UseSimRestart(_)
         | Notice::UrlChangeNotSimulated(_) => Some(NEEDS_AUTHOR_MEMBERS.to_owned()),
         Notice::NoServiceManager(name) | Notice::VariableNotSimulated(name) => Some(name),
         _ => None,

@@ -5,7 +5,6 @@
 //! [`Lesson::world`], which also survives a conversion to the released lesson type.
 
 use super::{Lesson, LessonErrorKind};
-use units::InputFormat;
 
 /// The cluster setting with which cut links stall their messages.
 pub const CUTS_STALL: &str = "cuts=stall";
@@ -16,14 +15,6 @@ pub const CUTS_DROP: &str = "cuts=drop";
 const FIRST_FORMAT_WITH_STALLING: u32 = 8;
 
 impl Lesson {
-    /// Returns the script version whose behavior the lesson's inputs get.
-    pub fn input_format(&self) -> InputFormat {
-        match self.cuts_setting() {
-            Some(_) => InputFormat::V9,
-            None => InputFormat::V8,
-        }
-    }
-
     fn cuts_setting(&self) -> Option<&str> {
         let mut settings = self.world.split_whitespace();
         settings.find(|setting| setting.starts_with("cuts="))

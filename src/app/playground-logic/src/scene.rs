@@ -122,8 +122,8 @@ impl PlaygroundScene {
     ///
     /// # Errors
     /// Fails if the session rejects an input.
-    pub fn build(self, settings: impl Into<sim::Settings>) -> Result<Session, Refusal> {
-        let mut session = Session::ready_with_settings(settings.into());
+    pub fn build(self, settings: sim::Config) -> Result<Session, Refusal> {
+        let mut session = Session::with_ready_cluster(settings);
         let use_all_members = |shell: &str| Input::Endpoint {
             shell: shell.to_owned(),
             endpoint: session::ALL_MEMBERS.to_owned(),

@@ -27,14 +27,16 @@ fn release_for_seed(seed: u64) -> Release {
     Release::ALL[usize::from(seed.is_multiple_of(2))]
 }
 
-/// Returns the settings of a randomized run. One seed in five has automatic compaction, with a period
+/// Varies the settings of a randomized run. One seed in five has automatic compaction, with a period
 /// that fits into the run many times. Cuts stall for half of each release's seeds.
-fn settings_for_seed(config: sim::Config, seed: u64) -> sim::Settings {
-    let compaction = match seed % 5 {
+fn config_for_seed(config: sim::Config, seed: u64) -> sim::Config {
+    let auto_compaction = match seed % 5 {
         4 => etcd::AutoCompaction::Periodic(units::Micros::from_secs(1 + seed % 3)),
         _ => etcd::AutoCompaction::Off,
     };
-    config
-        .with_auto_compaction(compaction)
-        .with_stalling_cuts(seed % 4 >= 2)
+    sim::Config {
+        auto_compaction,
+        cuts_stall: seed % 4 >= 2,
+        ..config
+    }
 }

@@ -137,10 +137,10 @@ pub fn is_reset_command(line: &str) -> bool {
 
 /// Creates a session whose cluster is ready for clients.
 #[must_use]
-pub fn ready_session(settings: impl Into<sim::Settings>) -> Session {
+pub fn ready_session(settings: sim::Config) -> Session {
     // etcd accepts membership changes only after the members have been connected for this long.
     const WARM_UP_TIME: Micros = Micros::from_secs(5);
-    let mut session = Session::ready_with_settings(settings.into());
+    let mut session = Session::with_ready_cluster(settings);
     // Advancing time can't be rejected.
     session.advance(WARM_UP_TIME);
     session

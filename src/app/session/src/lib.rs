@@ -40,6 +40,7 @@ mod scene;
 pub mod script;
 pub mod sheet;
 mod state;
+pub mod stored;
 pub mod task;
 mod terminal;
 mod time;
@@ -69,7 +70,7 @@ pub use time::{
 use inputs::journal::JournalEntry;
 use scene::Scene;
 use time::Branch;
-use units::{DEFAULT_WORKING_DIR, Files, InputFormat, Map, Micros};
+use units::{DEFAULT_WORKING_DIR, Files, Map, Micros};
 
 /// The maximum virtual time to wait for a new cluster to start up before showing it anyway.
 const BOOT_LIMIT: Micros = Micros::from_secs(30);
@@ -87,8 +88,6 @@ pub struct Session {
     branches: Vec<Branch>,
     /// The index in `branches` of the branch being viewed.
     current_branch: usize,
-    /// The script version whose behavior new inputs get. See [`inputs::format`].
-    format_of_new_inputs: InputFormat,
     /// The number of times that the playhead was moved or the branch was switched.
     navigation_count: u64,
     /// The output and exit status of the commands started with `Session::exec`, by run number.
@@ -105,20 +104,12 @@ impl Session {
     /// Creates a session with a new cluster at time 0 and one shell connected to the first member.
     #[must_use]
     pub fn new(config: sim::Config) -> Self {
-        Self::with_settings(config.into())
-    }
-
-    /// Like [`Self::new`], but with all settings.
-    #[must_use]
-    pub fn with_settings(settings: sim::Settings) -> Self {
-        let format_of_new_inputs = inputs::format::initial_format(&settings);
-        let scene = Scene::new(settings);
+        let scene = Scene::new(config);
         let branches = vec![Branch::new(time::MAIN_BRANCH, &scene)];
         Self {
             scene,
             branches,
             current_branch: 0,
-            format_of_new_inputs,
             navigation_count: 0,
             reports: Map::new(),
             undone: Vec::new(),
@@ -131,13 +122,7 @@ impl Session {
     /// and the membership.
     #[must_use]
     pub fn with_ready_cluster(config: sim::Config) -> Self {
-        Self::ready_with_settings(config.into())
-    }
-
-    /// Like [`Self::with_ready_cluster`], but with all settings.
-    #[must_use]
-    pub fn ready_with_settings(settings: sim::Settings) -> Self {
-        let mut session = Self::with_settings(settings);
+        let mut session = Self::new(config);
         session.wait_for_cluster();
         session
     }
@@ -158,13 +143,6 @@ impl Session {
         let second = Micros::from_secs(1).0;
         let to = Micros(self.now().0.div_ceil(second) * second);
         self.advance(to.since(self.now()));
-    }
-
-    /// Returns whether the latest input up to the playhead came from an old saved script (format
-    /// version 4 or earlier). For such inputs, the session reproduces the old behavior, including
-    /// its bugs.
-    pub const fn is_legacy_input(&self) -> bool {
-        matches!(self.scene.input_format, InputFormat::V4)
     }
 
     /// Processes the next simulation event at the end of the branch, and records its effects in the

@@ -28,8 +28,8 @@ use crate::{
 use ctl::job::{Effect, Event, Output, YIELD_INTERVAL};
 use etcd::tls::NODE;
 use gateway::grpc::ResponsePart;
-use sim::{Caller, Happened, Notice, Owner, Settings, World, normalized_host_port};
-use units::{Files, InputFormat, LeaseId, List, Map, Micros, NodeId, StateHash};
+use sim::{Caller, Config, Happened, Notice, Owner, World, normalized_host_port};
+use units::{Files, LeaseId, List, Map, Micros, NodeId, StateHash};
 
 /// The session state: the simulated cluster, the shells and the files. Cloning is cheap, because a
 /// clone shares its data with the original.
@@ -47,9 +47,6 @@ pub(super) struct Scene {
     pub(super) command_records: List<Arc<CommandRecord>>,
     /// The number of user inputs applied so far.
     pub(super) inputs: usize,
-    /// The format of the latest input. Code that has changed since that format keeps its old
-    /// behavior. This is not hashed, so old sessions keep their hashes.
-    pub(super) input_format: InputFormat,
     /// The index of the latest input that planned a leader's crash.
     pub(super) crash_input: Option<usize>,
     /// The member that the shells ask first if they use all members.
@@ -155,8 +152,8 @@ pub(super) const CLOSED_TRANSCRIPTS_MAX: usize = 16;
 pub(super) const COMMAND_RECORD_CHARS_MAX: usize = 200;
 
 impl Scene {
-    pub(super) fn new(settings: Settings) -> Self {
-        let world = World::with_settings(settings);
+    pub(super) fn new(settings: Config) -> Self {
+        let world = World::new(settings);
         let mut scene = Self {
             world,
             shells: Vec::new(),
@@ -165,7 +162,6 @@ impl Scene {
             finished_reports: Vec::new(),
             command_records: List::new(),
             inputs: 0,
-            input_format: InputFormat::default(),
             crash_input: None,
             current_member: 0,
             cpu_slices: 0,

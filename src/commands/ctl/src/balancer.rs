@@ -6,8 +6,7 @@ use units::Rng;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Balancer {
-    /// The order of the list. Go programs rotate their lists themselves, and etcdctl used this order
-    /// before script version 9.
+    /// The order of the list. Go programs rotate their lists themselves.
     #[default]
     InOrder,
     /// The list is the playground's *all members*, so the session chooses the member.

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use etcd::{api, tls};
-use units::{ClientConn, Files, InputFormat, Micros, Pings, Release, Rng, Set};
+use units::{ClientConn, Files, Micros, Pings, Release, Rng, Set};
 
 use super::balancer::Balancer;
 use super::job::{Effect, Output};
@@ -111,11 +111,6 @@ pub struct JobContext {
     pub now: Micros,
     /// Whether the command runs in a shell that can start child programs for it.
     pub shell: bool,
-    /// Whether the command is replayed from a session script saved in file format version 4 or
-    /// earlier, and must keep the behavior it had then. See
-    /// [`Launch::legacy`](super::job::Launch::legacy).
-    pub legacy: bool,
-    pub input_format: InputFormat,
     /// The limit that has changed the result of a Unix tool, until the shell has dealt with it.
     pub reached_limit: Option<programs::Limit>,
     /// The limit at which standard input was cut off. The shell sets it before it sends the end of input.
@@ -164,7 +159,7 @@ impl JobContext {
     ) -> Option<(i32, Result<(), String>)> {
         let has_empty_name = args.first().is_some_and(Vec::is_empty);
         // Only the shell can start the program that follows `env`.
-        let is_env_wrapper = !self.legacy && matches!(args, [program, _, ..] if program == b"env");
+        let is_env_wrapper = matches!(args, [program, _, ..] if program == b"env");
         let outcome = if has_empty_name && self.quirks().reports_empty_command {
             programs::Outcome::start_failure("exec: no command".to_owned())
         } else if self.shell
@@ -342,20 +337,19 @@ impl JobContext {
     /// Opens a watch that keeps waiting while its member has no leader. In etcdctl, only the `watch`
     /// command requires a leader.
     pub(crate) fn open_internal_watch(&mut self, request: api::WatchCreateRequest) -> u32 {
-        let stays_open = self.lone || self.input_format >= InputFormat::V9;
         let request = api::StreamRequest::WatchCreate(request);
-        self.open_stream_with(request, self.client, stays_open)
+        self.open_stream_with(request, self.client, true)
     }
 
     /// Opens a keep-alive stream, which moves on if its member fails or has no leader
     /// (`NewLeaseFromLeaseClient`).
     pub(crate) fn open_keep_alive_stream(&mut self, request: api::StreamRequest) -> u32 {
-        let own = (self.input_format >= InputFormat::V9).then(|| ClientConn {
+        let own = ClientConn {
             pings: Pings::default(),
             requires_leader: true,
             ..ClientConn::from_config_values(&[])
-        });
-        self.open_stream_with(request, self.client.or(own), self.lone)
+        };
+        self.open_stream_with(request, Some(self.client.unwrap_or(own)), self.lone)
     }
 
     fn open_stream_with(

@@ -1,7 +1,7 @@
 //! etcdctl's global flags, their `ETCDCTL_` environment variables, and the client configuration
 //! derived from both. This module must not depend on any specific command.
 
-use units::{InputFormat, Micros, Release};
+use units::{Micros, Release};
 
 use super::balancer::Balancer;
 use super::context::{Failure, JobContext};
@@ -146,9 +146,7 @@ impl Invocation {
     }
 
     fn balancer(&self, context: &JobContext) -> Balancer {
-        if context.input_format < InputFormat::V9 {
-            Balancer::InOrder
-        } else if !self.flags.changed("endpoints")
+        if !self.flags.changed("endpoints")
             && self.default_endpoint.contains(SINGLE_ENDPOINT_SEPARATOR)
         {
             Balancer::AllMembers

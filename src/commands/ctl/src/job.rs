@@ -43,9 +43,6 @@ pub struct Launch {
     pub input_size: Option<usize>,
     /// Whether the job's runner can start child programs for it through [`Effect::Command`].
     pub shell: bool,
-    /// Whether the command is replayed from a session script saved in file format version 4 or
-    /// earlier, and must keep the behavior it had then.
-    pub legacy: bool,
 }
 
 /// Separates the list in [`Launch::default_endpoint`] from its single substitute. `Launch` is

@@ -120,7 +120,7 @@ impl Carried {
                 let routed = route_request(context.release, &call.verb, &call.target, bytes);
                 match (&mut call.exchange, routed) {
                     (None, routed) => call.exchange = Some(Exchange::begin(context, routed)),
-                    (Some(exchange), RoutedRequest::Watch(requests)) if !context.legacy => {
+                    (Some(exchange), RoutedRequest::Watch(requests)) => {
                         exchange.send_watch_requests(context, requests);
                     }
                     (Some(_), _) => {}

@@ -213,7 +213,7 @@ impl GrpcCall {
 
     /// Handles an event and returns any response parts that it produces.
     pub fn step(&mut self, context: &mut JobContext, event: Event) -> Vec<ResponsePart> {
-        if is_connection_failure(&event) && !context.legacy {
+        if is_connection_failure(&event) {
             return self.finish(Status::connection_broken());
         }
         if let CallState::Service(service) = &mut self.state {

@@ -28,7 +28,7 @@ impl HealthMethod {
         match name {
             "Check" => Some(Self::Check),
             "Watch" => Some(Self::Watch),
-            "List" if context.release == Release::V3_7 && !context.legacy => Some(Self::List),
+            "List" if context.release == Release::V3_7 => Some(Self::List),
             _ => None,
         }
     }

@@ -12,10 +12,7 @@ use super::{
 
 pub(super) fn metrics_reply(context: &JobContext, metrics: &Metrics) -> Reply {
     let mut families = basic_families(metrics);
-    // Scripts of version 4 and earlier replay with the metrics of their time.
-    if !context.legacy {
-        families.extend(further_families(context, metrics));
-    }
+    families.extend(further_families(context, metrics));
     // Prometheus sorts by name, which follows the same prefix in every family.
     families.arrange();
     let kind = if Quirks::for_release(context.release).reports_metric_escaping {

@@ -58,7 +58,7 @@ const fn build_quirks(is_v3_7: bool) -> Quirks {
 impl Quirks {
     pub(super) const fn for_release(release: Release) -> &'static Self {
         match release {
-            Release::V3_5 | Release::Unnamed => &V3_5,
+            Release::V3_5 => &V3_5,
             Release::V3_7 => &V3_7,
         }
     }

@@ -3,7 +3,6 @@
 
 use super::{Work, basic::expand_echo_escapes, lossy_text, numbers::Decimal, timestamps};
 use crate::Limit;
-use units::InputFormat;
 use units::Micros;
 
 /// A parsed `printf` conversion specification, such as `%-5.2f`.
@@ -39,11 +38,9 @@ impl FormatSpec {
 
     /// Gives `printf` the larger width that only it supports, and records a limit that remains.
     fn widen(&mut self, work: &mut Work<'_>) {
-        if work.input_format >= InputFormat::V6 {
-            self.width = self.requested.0.min(PRINTF_WIDTH_MAX);
-            if self.conversion == b's' {
-                self.precision = self.requested.1;
-            }
+        self.width = self.requested.0.min(PRINTF_WIDTH_MAX);
+        if self.conversion == b's' {
+            self.precision = self.requested.1;
         }
         if self.width < self.requested.0 {
             work.reached_limit = Some(Limit::PrintfWidth);

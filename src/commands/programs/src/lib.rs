@@ -54,7 +54,7 @@ pub use real_options::explain_missing_option;
 pub use seq::HOST;
 use table::{PROGRAMS, Program, RunMode};
 pub use text::{Filter, FilterState, begin as begin_filter, captures, matches};
-use units::{FileError, Files, InputFormat, Micros, Rng, golang::quote};
+use units::{FileError, Files, Micros, Rng, golang::quote};
 
 /// The output and exit status of a finished program.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -128,7 +128,6 @@ pub struct Work<'a> {
     pub out: Vec<u8>,
     pub err: Vec<u8>,
     commands: Vec<Command>,
-    pub input_format: InputFormat,
     /// The limit that has changed the program's result, if any.
     pub reached_limit: Option<Limit>,
 }
@@ -295,7 +294,6 @@ impl<'a> Work<'a> {
             out: Vec::new(),
             err: Vec::new(),
             commands: Vec::new(),
-            input_format: InputFormat::V9,
             reached_limit: None,
         }
     }
@@ -338,7 +336,7 @@ impl Work<'_> {
 
     /// Like [`Self::read_file`], but also reads the start of an endless device.
     fn read_file_or_device(&mut self, path: &[u8]) -> Result<Bytes, FileError> {
-        if self.input_format < InputFormat::V6 || !matches!(path, b"/dev/zero" | b"/dev/urandom") {
+        if !matches!(path, b"/dev/zero" | b"/dev/urandom") {
             return self.read_file(path);
         }
         self.reached_limit = Some(Limit::EndlessInput);
@@ -361,7 +359,7 @@ impl Work<'_> {
 
     /// Prints `program: text` as a line on standard error.
     fn print_error(&mut self, program: &str, text: &str) {
-        let explained = explain_missing_option(program, text, self.input_format);
+        let explained = explain_missing_option(program, text);
         let text = explained.as_deref().unwrap_or(text);
         self.err
             .extend_from_slice(format!("{program}: {text}\n").as_bytes());

@@ -1,7 +1,7 @@
 //! The limits of the simulated programs that would otherwise change a result without an error.
 //!
 //! A program only records the limit that it has reached, and goes on as far as it can. The shell then
-//! ends the command line, unless it is replaying an input from before script version 6.
+//! ends the command line.
 
 use units::sentences;
 

@@ -1,14 +1,12 @@
 //! Tells an option that etcdscope lacks from one that the real program would reject too.
 
-use units::InputFormat;
-
 /// One line per program: its name, its short options as one word, and its long options. Written by
 /// `recorded/options.sh`.
 const REAL_OPTIONS: &str = include_str!("recorded/options.list");
 
 /// Rewrites an error message that rejects an option, if the real `program` has that option. Returns `None`
 /// for any other message.
-pub fn explain_missing_option(program: &str, message: &str, format: InputFormat) -> Option<String> {
+pub fn explain_missing_option(program: &str, message: &str) -> Option<String> {
     let forms = [
         ("invalid option -- '", "-"),
         ("unrecognized option '", ""),
@@ -37,6 +35,5 @@ pub fn explain_missing_option(program: &str, message: &str, format: InputFormat)
         letter if letter.len() == 1 => letters.contains(letter),
         name => words.any(|word| word == name.trim_start_matches('-')),
     };
-    (exists && format >= InputFormat::V8)
-        .then(|| format!("option '{option}' is not supported by etcdscope{rest}"))
+    exists.then(|| format!("option '{option}' is not supported by etcdscope{rest}"))
 }

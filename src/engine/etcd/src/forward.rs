@@ -4,8 +4,6 @@
 //! An HTTP request blocks until it gets a response, even if another leader is elected meanwhile. Across
 //! a cut link, it fails at the dial timeout if it needs a new connection, and otherwise only at the
 //! request timeout.
-//!
-//! Before script version 9, every resend went to the current leader instead.
 
 use super::{
     CallKey, Output, PeerMessage, Server, StreamKey,
@@ -13,7 +11,7 @@ use super::{
     lease_service::PeerRequest,
     waiter::Requester,
 };
-use units::{InputFormat, LeaseId, Micros, NodeId, Set};
+use units::{LeaseId, Micros, NodeId, Set};
 
 /// The interval at which an unanswered request is sent again. It stands in for TCP's retransmissions.
 const RESEND_INTERVAL: Micros = Micros::from_ms(500);
@@ -75,10 +73,6 @@ impl Server {
             .map(|pair| *pair.0)
     }
 
-    fn blocks_on_attempts(&self) -> bool {
-        self.input_format >= InputFormat::V9
-    }
-
     /// Queues a request, and forwards it unless it must wait.
     pub(super) fn queue_for_leader(
         &mut self,
@@ -104,7 +98,7 @@ impl Server {
 
     /// Whether the requester is a keep-alive stream on which new renewals must wait.
     pub(super) fn has_slow_renewal(&self, requester: Requester) -> bool {
-        if !self.blocks_on_attempts() || !matches!(requester, Requester::Stream(_)) {
+        if !matches!(requester, Requester::Stream(_)) {
             return false;
         }
         let mut pending = self.forwarded.values();
@@ -115,18 +109,17 @@ impl Server {
     /// Repeats a request's attempt, or starts one if another member is the leader.
     fn send_forwarded_request(&mut self, number: u64, out: &mut Vec<Output>) {
         let (from, leader, now) = (self.identity.id, self.raft.leader(), self.now);
-        let blocks = self.blocks_on_attempts();
         let Some(forwarded) = self.forwarded.get_mut(&number) else {
             return;
         };
         let to = forwarded.attempt.map_or(leader, |attempt| attempt.to);
-        if to == NodeId::NONE && blocks {
+        if to == NodeId::NONE {
             forwarded.sleeps_until = now + self.flags.election;
         }
         if to == NodeId::NONE || to == from {
             return;
         }
-        if blocks && forwarded.attempt.is_none() {
+        if forwarded.attempt.is_none() {
             let idle = self.idle_connections.iter().rposition(|idle| idle.0 == to);
             let reused = idle.map(|index| self.idle_connections.remove(index));
             forwarded.attempt = Some(Attempt {
@@ -237,14 +230,14 @@ impl Server {
     pub(super) fn retry_or_time_out_forwarded_requests(&mut self, out: &mut Vec<Output>) {
         let mut busy_streams = Set::new();
         for number in self.forwarded.keys().copied().collect::<Vec<_>>() {
-            let (now, blocks) = (self.now, self.blocks_on_attempts());
+            let now = self.now;
             let Some(forwarded) = self.forwarded.get_mut(&number) else {
                 continue;
             };
             let is_slow = now.since(forwarded.started_at) >= SLOW_RENEWAL;
             let stream = match forwarded.requester {
-                Requester::Stream(stream) if blocks => Some(stream),
-                Requester::Stream(_) | Requester::Call(_) | Requester::Member(..) => None,
+                Requester::Stream(stream) => Some(stream),
+                Requester::Call(_) | Requester::Member(..) => None,
             };
             if forwarded.attempt.is_none() && stream.is_some_and(|key| busy_streams.contains(&key))
             {

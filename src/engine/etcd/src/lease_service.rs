@@ -294,11 +294,7 @@ impl Server {
     /// Proposes a revocation for each expired lease. Does nothing unless the lessor is the primary.
     pub(super) fn revoke_expired_leases(&mut self, out: &mut Vec<Output>) {
         // Retry after the time that a proposal may take (`ExpiredLeasesRetryInterval`).
-        let retry_after = if self.quirks().revokes_again_early {
-            Micros::from_secs(3)
-        } else {
-            self.flags.request_timeout()
-        };
+        let retry_after = self.flags.request_timeout();
         for id in self
             .state
             .lessor

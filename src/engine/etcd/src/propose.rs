@@ -13,7 +13,7 @@ use super::{
     waiter::{Caller, DeferredRequest, Proposer, ReadWaiter, Requester, Waiter},
 };
 use raft::{EntryKind, Proposal};
-use units::{InputFormat, Micros, NodeId};
+use units::{Micros, NodeId};
 
 /// The number of committed but unapplied entries above which a member rejects new proposals
 /// (`maxGapBetweenApplyAndCommit`).
@@ -54,16 +54,11 @@ impl Server {
             && token::parse_login_index(token).is_some_and(|index| index > self.state.applied)
     }
 
-    /// Whether this process has finished publishing its name and client URLs to the cluster.
-    pub(super) fn has_published(&self) -> bool {
-        let publishes = |waiter: &Waiter| waiter.proposer == Proposer::Publish;
-        !self.waiters.values().any(publishes)
-    }
-
     /// Whether this process serves clients, which it does once it has published its attributes
     /// (`ReadyNotify`).
     pub fn is_serving(&self) -> bool {
-        self.quirks().serves_unpublished || self.has_published()
+        let publishes = |waiter: &Waiter| waiter.proposer == Proposer::Publish;
+        !self.waiters.values().any(publishes)
     }
 
     /// Checks a call and routes it to its handler, which either responds locally or proposes it
@@ -243,11 +238,10 @@ impl Server {
     }
 
     /// Whether `message` is a forwarded proposal that must wait until this member has a leader
-    /// (`rafthttp/peer.go`, `propc`). Before script version 9, Raft dropped it instead.
+    /// (`rafthttp/peer.go`, `propc`).
     pub(super) fn must_wait_for_leader(&self, message: &raft::Message) -> bool {
         matches!(message.body, raft::Body::Propose(_))
             && (self.raft.leader() == NodeId::NONE || !self.blocked_from_peers.is_empty())
-            && self.input_format >= InputFormat::V9
             && !self.flags.paper
     }
 

@@ -1,32 +1,4 @@
 //! The behavior differences between etcd server releases, with one named flag for each.
-//!
-//! # Flags that preserve old simulator bugs
-//!
-//! Six flags match no real etcd release. Each preserves a bug that the simulator once had, so that
-//! old links and scripts still replay to the same state:
-//!
-//! * [`Quirks::serves_unpublished`]: A starting member serves clients before it has published its
-//!   attributes. A removed member keeps running when it is restarted, and is not stopped when its
-//!   peers reject it. Real etcd waits until it has published, and a removed member exits.
-//! * [`Quirks::revokes_again_early`]: The revocation of an expired lease is retried after 3 s. That
-//!   is the lessor's own default, which the real server overrides with its request timeout.
-//! * [`Quirks::waits_for_frozen`]: Clients wait on a frozen member without ever dropping the
-//!   connection. Real clients drop it when a keepalive ping times out.
-//! * [`Quirks::dies_when_asked`]: A graceful shutdown kills the member immediately, skipping real
-//!   etcd's shutdown sequence.
-//! * [`Quirks::hears_the_dead`]: A restarted member receives packets that were sent before it
-//!   started. Real connections end with the process.
-//! * [`Quirks::sends_every_answer`]: A follower sends every append response. Real etcd sends only
-//!   the last one of each `Ready`.
-//!
-//! All six are set for [`Release::Unnamed`], which otherwise behaves as 3.5, and for no other
-//! release. A script, including the one in a shared link, gets `Release::Unnamed` if its header has
-//! no `release=` setting, as in scripts written before that setting existed. An explicit
-//! `release=3.5` sets none of these flags.
-//!
-//! The script input formats do the same for old bugs in the shell, the commands and the kubelet:
-//! inputs recorded in formats 1 to 4 replay with the behavior of their time. That is decided for
-//! each input, regardless of the release. See `input-format` in the `session::script` module.
 
 use units::Release;
 
@@ -120,41 +92,13 @@ pub struct Quirks {
     /// Whether the in-memory Raft log is compacted every 100 entries, not only when a snapshot is
     /// taken.
     pub forgets_log_early: bool,
-    /// Whether a starting member serves clients before publishing its name and client URLs, and a
-    /// removed member keeps running. This is an old simulator bug, kept so that old scripts replay
-    /// unchanged.
-    pub serves_unpublished: bool,
-    /// Whether revoking an expired lease is retried after 3 s rather than after the request
-    /// timeout. This is an old simulator bug, kept so that old scripts replay unchanged.
-    pub revokes_again_early: bool,
-    /// Whether clients wait forever on a frozen member instead of disconnecting when a keepalive
-    /// ping times out. This is an old simulator bug, kept so that old scripts replay unchanged.
-    pub waits_for_frozen: bool,
     /// Whether a graceful shutdown finishes in-flight calls and waits for open streams. 3.5
     /// disconnects all clients immediately.
     pub answers_before_it_ends: bool,
-    /// Whether a graceful shutdown kills the member immediately, skipping etcd's shutdown sequence.
-    /// This is an old simulator bug, kept so that old scripts replay unchanged.
-    pub dies_when_asked: bool,
-    /// Whether a restarted member receives packets that were sent before the restart. This is an
-    /// old simulator bug, kept so that old scripts replay unchanged.
-    pub hears_the_dead: bool,
-    /// Whether a follower sends every append response, where etcd sends only the last one of each
-    /// `Ready`. This is an old simulator bug, kept so that old scripts replay unchanged.
-    pub sends_every_answer: bool,
 }
 
 static V3_5: Quirks = quirks_of_real_release(false);
 static V3_7: Quirks = quirks_of_real_release(true);
-static UNNAMED: Quirks = Quirks {
-    serves_unpublished: true,
-    revokes_again_early: true,
-    waits_for_frozen: true,
-    dies_when_asked: true,
-    hears_the_dead: true,
-    sends_every_answer: true,
-    ..quirks_of_real_release(false)
-};
 
 const fn quirks_of_real_release(is_v3_7: bool) -> Quirks {
     Quirks {
@@ -192,13 +136,7 @@ const fn quirks_of_real_release(is_v3_7: bool) -> Quirks {
         refuses_negative_starts: is_v3_7,
         resumes_after_notices: is_v3_7,
         forgets_log_early: is_v3_7,
-        serves_unpublished: false,
-        revokes_again_early: false,
-        waits_for_frozen: false,
         answers_before_it_ends: is_v3_7,
-        dies_when_asked: false,
-        hears_the_dead: false,
-        sends_every_answer: false,
     }
 }
 
@@ -207,7 +145,6 @@ impl Quirks {
         match release {
             Release::V3_5 => &V3_5,
             Release::V3_7 => &V3_7,
-            Release::Unnamed => &UNNAMED,
         }
     }
 

@@ -97,7 +97,7 @@ impl Server {
         mut messages: Vec<raft::Message>,
     ) -> Vec<raft::Message> {
         let last = messages.iter().rposition(raft::Message::is_append_response);
-        if let Some(last) = last.filter(|_| !self.flags.quirks().sends_every_answer) {
+        if let Some(last) = last {
             let mut index = 0..;
             messages.retain(|message| index.next() == Some(last) || !message.is_append_response());
         }

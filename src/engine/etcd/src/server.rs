@@ -15,7 +15,7 @@ use super::{
     watch::Hub,
 };
 use raft::{Entry, Raft, Recovered};
-use units::{Index, InputFormat, LeaseId, Map, Micros, NodeId, Release, Rng, Set, StateHash};
+use units::{Index, LeaseId, Map, Micros, NodeId, Release, Rng, Set, StateHash};
 
 /// Identifies a client call. It is unique across the simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -151,8 +151,6 @@ pub enum Output {
 pub struct Server {
     pub(super) identity: Arc<Identity>,
     pub(super) flags: Flags,
-    /// The script version whose behavior the server has.
-    pub(super) input_format: InputFormat,
     pub(super) now: Micros,
     pub(super) raft: Raft,
     pub(super) state: State,
@@ -231,11 +229,6 @@ impl Server {
         self.state.store.release = release;
     }
 
-    /// Switches the running server to the behavior that it had in this script version.
-    pub const fn set_input_format(&mut self, format: InputFormat) {
-        self.input_format = format;
-    }
-
     /// Starts a server process. It publishes its name and client URLs as soon as there is a leader.
     #[must_use]
     pub fn start(start: Start) -> Self {
@@ -270,7 +263,6 @@ impl Server {
             reads: ReadLoop::default(),
             forwarded: Map::new(),
             idle_connections: Vec::new(),
-            input_format: InputFormat::default(),
             applying: VecDeque::new(),
             backend_writes: 0,
             installing: None,

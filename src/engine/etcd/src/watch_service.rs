@@ -23,7 +23,7 @@ impl Server {
         out: &mut Vec<Output>,
     ) {
         let creates = matches!(request, StreamRequest::WatchCreate(_));
-        if creates && (self.is_login_for_token_unapplied(&token) || !self.has_published()) {
+        if creates && (self.is_login_for_token_unapplied(&token) || !self.is_serving()) {
             self.deferred
                 .push(DeferredRequest::Stream(stream, request, token));
             return;

@@ -17,7 +17,7 @@ use etcd::{
     CallKey,
     api::{self, AuthRequest, Code, Error, Request},
 };
-use units::{ClientConn, InputFormat, Micros, Release};
+use units::{ClientConn, Micros, Release};
 
 /// Identifies the client job, such as a running command, that owns calls, streams and timers. The
 /// user of this crate assigns the IDs.
@@ -387,7 +387,6 @@ impl World {
         let avoids_learner = result == Err(Error::NotSupportedForLearner)
             && pending.endpoints.len() > 1
             && pending.request.is_some()
-            && self.input_format >= InputFormat::V9
             && self.config.flags.release == Release::V3_7;
         pending.unavailable_count += u32::from(unavailable || avoids_learner);
         // If the caller's deadline has not passed, clientv3 treats `DeadlineExceeded` as the

@@ -19,7 +19,7 @@ impl World {
 
     pub(super) fn start_compactor(&mut self, process: Process) {
         let own = self.nodes[process.member].auto_compaction;
-        let setting = own.unwrap_or(self.auto_compaction);
+        let setting = own.unwrap_or(self.config.auto_compaction);
         if let Some(server) = &mut self.node_mut(process.member).server {
             server.start_compactor(setting);
             self.schedule_compactor(process);

@@ -1,7 +1,5 @@
 //! The settings of a simulation: members, server flags, delays, seed and start time.
 
-use std::ops::{Deref, DerefMut};
-
 use etcd::{
     AutoCompaction,
     tls::{NODE, NODE_ADDRESS},
@@ -81,46 +79,11 @@ pub struct Config {
     /// Whether the single member is the static Pod of a kubeadm control plane, which uses TLS and
     /// requires client certificates.
     pub kubeadm: bool,
-}
-
-/// All cluster settings: a [`Config`], and those that were added after it was frozen.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Settings {
-    pub config: Config,
     /// Applies to the members that are not started with flags of their own.
     pub auto_compaction: AutoCompaction,
     /// Whether a cut link stalls its messages until it is healed, as TCP does. Otherwise it loses
     /// them, as in the Raft paper's model.
     pub cuts_stall: bool,
-}
-
-impl Settings {
-    /// Returns these settings with cut links that stall their messages, or that lose them.
-    #[must_use]
-    pub const fn with_stalling_cuts(mut self, cuts_stall: bool) -> Self {
-        self.cuts_stall = cuts_stall;
-        self
-    }
-}
-
-impl From<Config> for Settings {
-    fn from(config: Config) -> Self {
-        config.with_auto_compaction(AutoCompaction::Off)
-    }
-}
-
-impl Deref for Settings {
-    type Target = Config;
-
-    fn deref(&self) -> &Config {
-        &self.config
-    }
-}
-
-impl DerefMut for Settings {
-    fn deref_mut(&mut self) -> &mut Config {
-        &mut self.config
-    }
 }
 
 /// The default wall clock at the start of a simulation: 2026-01-01T00:00:00Z.
@@ -134,16 +97,6 @@ const ARTICLE_START_TIME: Micros = Micros::from_ms(1_618_041_256_037);
 const DEFAULT_SEED: u64 = 10;
 
 impl Config {
-    /// Returns these settings with automatic compaction.
-    #[must_use]
-    pub const fn with_auto_compaction(self, auto_compaction: AutoCompaction) -> Settings {
-        Settings {
-            config: self,
-            auto_compaction,
-            cuts_stall: false,
-        }
-    }
-
     /// Returns the tutorial's three-member cluster. It uses the same ports and token, so the member
     /// IDs match too.
     #[must_use]
@@ -264,6 +217,8 @@ impl Config {
             unix: DEFAULT_START_TIME,
             redis: false,
             kubeadm: false,
+            auto_compaction: AutoCompaction::Off,
+            cuts_stall: true,
         }
     }
 }

@@ -124,7 +124,7 @@ pub enum MachineFault {
 /// A fault or repair that affects one direction of a link between members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkFault {
-    /// Cuts the link, so that all packets are lost, or [stalled](super::Settings::cuts_stall).
+    /// Cuts the link, so that all packets are lost, or [stalled](super::Config::cuts_stall).
     Cut,
     /// Removes all faults from the link and releases the packets held on it.
     Heal,

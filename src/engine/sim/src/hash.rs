@@ -62,10 +62,10 @@ impl World {
                 hash.len(index);
             }
         }
-        if self.auto_compaction != etcd::AutoCompaction::Off {
-            self.auto_compaction.hash_into(&mut hash);
+        if self.config.auto_compaction != etcd::AutoCompaction::Off {
+            self.config.auto_compaction.hash_into(&mut hash);
         }
-        if self.cuts_stall {
+        if self.config.cuts_stall {
             self.stalled.hash_into(hash.flag(true));
         }
         if let Some(plan) = &self.planned_crash {

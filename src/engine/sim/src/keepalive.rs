@@ -25,9 +25,6 @@ impl World {
     /// The client's idle time counts from its last traffic, or from the last ping that was answered
     /// since.
     pub(super) fn arm_keepalives_on_freeze(&mut self, process: Process) {
-        if self.config.flags.quirks().waits_for_frozen {
-            return;
-        }
         self.mark_connections_frozen(process);
         let now = self.now;
         let has_own_connection =

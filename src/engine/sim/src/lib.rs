@@ -82,9 +82,7 @@ pub use client_activity::{ClientActivity, ClientActivityKind};
 pub use client_conn::Caller;
 pub use client_messages::{ClientPacket, ClientPayload};
 pub use clock::{Clock, DRIFT_RANGE, SKEW_MAX};
-pub use config::{
-    Config, Delay, Delays, MEMBERS_MAX, MemberConfig, Settings, normalized_host_port,
-};
+pub use config::{Config, Delay, Delays, MEMBERS_MAX, MemberConfig, normalized_host_port};
 pub use disk::Disk;
 pub use dropped_entries::{DroppedLogEntry, Overwrite};
 pub use event_queue::Happened;

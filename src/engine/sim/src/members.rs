@@ -10,7 +10,7 @@ use super::{
     node::ClusterBootstrap,
     normalized_host_port,
 };
-use units::{InputFormat, Micros, NodeId};
+use units::{Micros, NodeId};
 
 /// The maximum number of machines in a simulation, including those of removed members.
 pub const MACHINES_MAX: usize = 16;
@@ -66,7 +66,7 @@ impl World {
         // A lagging member can apply an addition after others have applied the later removal. The
         // removed member must not get a machine again.
         let applied_removal = |node: &Node| node.is_member() && node.state().removed.contains(&id);
-        if self.input_format >= InputFormat::V9 && self.nodes().any(applied_removal) {
+        if self.nodes().any(applied_removal) {
             return;
         }
         let Some(index) = self.machine_for_new_member(&peer_url) else {
@@ -162,8 +162,7 @@ impl World {
     /// Schedules the exit of a restarted member that had applied its own removal. etcd finds the
     /// removal in its log again and stops (`applyConfChange`, `stopWithDelay`).
     pub(super) fn schedule_exit_if_already_removed(&mut self, process: Process) {
-        let keeps_running = self.config.flags.quirks().serves_unpublished;
-        if self.knows_of_removal(process.member, process.member) && !keeps_running {
+        if self.knows_of_removal(process.member, process.member) {
             let at = self.time_after_local_delay(process.member, etcd::STOP_AFTER);
             self.event_queue.schedule(at, Event::Gone(process));
         }
@@ -179,7 +178,6 @@ impl World {
         let has_lost_leader =
             |server: &etcd::Server| server.raft().election_elapsed() >= election_ticks;
         node.membership == MembershipState::Removed
-            && !self.config.flags.quirks().serves_unpublished
             && node.server().is_some_and(has_lost_leader)
             && self
                 .reachable_peers(member)

@@ -10,7 +10,7 @@ use super::{
 };
 use etcd::{Server, State, tls};
 use raft::{Configuration, Entries, Entry, EntryKind, Rules};
-use units::{Arrange, Index, InputFormat, Micros, Term};
+use units::{Arrange, Index, Micros, Term};
 
 /// The run state of a member's process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -253,8 +253,7 @@ impl Node {
         self.lease_loop_scheduled = false;
         self.installing = None;
         self.committing = None;
-        let waits_for_publish = !config.flags.quirks().serves_unpublished;
-        self.never_ready = self.membership == MembershipState::Removed && waits_for_publish;
+        self.never_ready = self.membership == MembershipState::Removed;
         self.exit = None;
         self.exiting = None;
         self.started_at = now;
@@ -273,12 +272,6 @@ impl Node {
             recovered: self.disk.recover(),
             state: State::clone(self.disk.backend()),
         }));
-    }
-
-    pub(super) fn set_input_format(&mut self, format: InputFormat) {
-        if let Some(server) = &mut self.server {
-            server.set_input_format(format);
-        }
     }
 
     /// Ends the process, leaving on disk the writes that survive this kind of exit.

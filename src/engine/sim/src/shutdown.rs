@@ -51,9 +51,6 @@ impl World {
         if self.is_stopping(member) {
             return Err(FaultError::Stopping(member));
         }
-        if self.config.flags.quirks().dies_when_asked {
-            return self.end_and_maybe_restart(member, Exit::Killed, restart);
-        }
         let process = self.nodes[member].process(member);
         self.shutdowns.push(Shutdown {
             process,

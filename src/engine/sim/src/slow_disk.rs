@@ -1,7 +1,5 @@
 //! The effects of a slow disk on reads. A backend commit locks out readers (`batch_tx.go`, `commit`),
 //! and nearly every response reads the store, if only for the revision in its header.
-//!
-//! Before script version 9, a commit took one sync and delayed no reads.
 
 use super::{
     World,
@@ -11,24 +9,20 @@ use etcd::{
     CallKey,
     api::{Error, Response},
 };
-use units::{InputFormat, Micros};
+use units::Micros;
 
 impl World {
     /// Returns the time that a slow disk adds to a backend commit. bbolt syncs the data pages, and
     /// then the meta page.
     pub(super) fn sample_commit_delay(&mut self, member: usize) -> Micros {
         let slow = self.nodes[member].disk.extra_delay();
-        let data = self.sample_extra_delay(slow);
-        match self.input_format >= InputFormat::V9 {
-            true => data + self.sample_extra_delay(slow),
-            false => data,
-        }
+        self.sample_extra_delay(slow) + self.sample_extra_delay(slow)
     }
 
     /// Returns the time until which a commit locks out the member's readers, if one does.
     pub(super) fn reads_locked_until(&self, member: usize) -> Option<Micros> {
         let (until, _) = self.nodes[member].committing.as_ref()?;
-        (self.input_format >= InputFormat::V9 && *until > self.now).then_some(*until)
+        (*until > self.now).then_some(*until)
     }
 
     /// Sends a member's response to a call, as soon as the member can read its store.

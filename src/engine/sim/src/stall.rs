@@ -1,12 +1,12 @@
 //! Stalls the messages on a cut link and delivers them when it is healed, as TCP retransmission does
-//! for etcd's peer streams (`rafthttp`). This applies only with [`Settings::cuts_stall`].
+//! for etcd's peer streams (`rafthttp`). This applies only with [`Config::cuts_stall`].
 //!
 //! Stalled messages belong to a connection, so they are lost when their receiver exits. If their sender
 //! exits, its kernel keeps retransmitting them for a while.
 //!
 //! Snapshots and forwarded lease requests use HTTP requests of their own, which time out instead.
 //!
-//! [`Settings::cuts_stall`]: super::Settings::cuts_stall
+//! [`Config::cuts_stall`]: super::Config::cuts_stall
 
 use std::sync::Arc;
 
@@ -52,11 +52,6 @@ impl StalledLinks {
 }
 
 impl World {
-    /// Whether cut links stall their messages instead of losing them.
-    pub const fn cuts_stall(&self) -> bool {
-        self.cuts_stall
-    }
-
     /// Returns the number of stalled messages from member `from` to member `to`.
     pub fn stalled_message_count(&self, from: usize, to: usize) -> usize {
         let link = self.stalled.0.get(&(from, to));
@@ -101,7 +96,7 @@ impl World {
     /// Whether a cut keeps a packet that is sent now from arriving. A cut in the opposite direction
     /// drops TCP's acknowledgments, so it soon has the same effect. Starts the time for that.
     pub(super) fn check_blocked_by_cut(&mut self, from: usize, to: usize) -> bool {
-        if !self.cuts_stall || self.interrupted_since(from, to).is_none() {
+        if !self.config.cuts_stall || self.interrupted_since(from, to).is_none() {
             return false;
         }
         let now = self.now;
@@ -161,7 +156,7 @@ impl World {
             }
         }
         self.network.set_cut(from, to, is_cut.then_some(self.now));
-        if !self.cuts_stall {
+        if !self.config.cuts_stall {
             return;
         }
         if is_cut {

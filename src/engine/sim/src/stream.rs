@@ -17,7 +17,7 @@ use etcd::{
     Quirks, StreamKey,
     api::{Error, StreamRequest, StreamResponse, WatchCreateRequest, WatchResponse},
 };
-use units::{InputFormat, List, Micros};
+use units::{List, Micros};
 
 /// The client-side state of one watcher.
 #[derive(Clone, Debug)]
@@ -291,8 +291,7 @@ impl World {
         if is_new && caller.requires_leader() && self.lacks_leader(to.member) {
             return self.end_stream_without_leader(stream, to);
         }
-        let client_retries =
-            caller.requires_leader() && !caller.plain && self.input_format >= InputFormat::V9;
+        let client_retries = caller.requires_leader() && !caller.plain;
         if is_new && (client_retries || self.external_calls.contains(owner)) {
             self.step_server(to, etcd::Input::EndsOnError(stream));
         }

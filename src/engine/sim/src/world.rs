@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use super::{
-    Config, DirectedLink, Exit, Notice, Owner, Packet, Payload, Settings,
+    Config, DirectedLink, Exit, Notice, Owner, Packet, Payload,
     client::Call,
     client_conn::{ClientKey, PersistentClient},
     election::AwaitedElection,
@@ -25,19 +25,15 @@ use super::{
     stream::Stream,
     trail::Trails,
 };
-use etcd::{AutoCompaction, CallKey, StreamKey};
+use etcd::{CallKey, StreamKey};
 use raft::{Role, Rules};
-use units::{Arrange, InputFormat, Map, Micros, NodeId, Rng};
+use units::{Arrange, Map, Micros, NodeId, Rng};
 
 /// A complete simulated cluster with its clients. A clone is an independent simulation with the
 /// same history.
 #[derive(Clone, Debug)]
 pub struct World {
     pub(super) config: Arc<Config>,
-    pub(super) auto_compaction: AutoCompaction,
-    pub(super) cuts_stall: bool,
-    /// The script version whose behavior the cluster has. It is not hashed.
-    pub(super) input_format: InputFormat,
     /// The number of times that a restored cluster has replaced the members.
     pub(super) restore_count: u64,
     /// The Raft safety rules that are currently enabled. They start as those in the configuration,
@@ -93,17 +89,6 @@ impl World {
     /// Creates a cluster with freshly formatted disks and starts every process at time 0.
     #[must_use]
     pub fn new(config: Config) -> Self {
-        Self::with_settings(config.into())
-    }
-
-    /// Like [`Self::new`], but with all settings.
-    #[must_use]
-    pub fn with_settings(settings: Settings) -> Self {
-        let Settings {
-            config,
-            auto_compaction,
-            cuts_stall,
-        } = settings;
         let boot = ClusterBootstrap::from_config(&config);
         let members = config.members.len();
         let nodes = (0..members)
@@ -143,9 +128,6 @@ impl World {
             outbox: Vec::new(),
             rules: config.flags.rules,
             config: Arc::new(config),
-            auto_compaction,
-            cuts_stall,
-            input_format: InputFormat::default(),
             restore_count: 0,
         };
         (0..members).for_each(|member| world.boot_member(member));
@@ -171,10 +153,8 @@ impl World {
         let heartbeat = config.flags.heartbeat;
         let phase = Micros(self.rng.below(heartbeat.0.max(1)));
         let tail = self.uncommitted_entries(member);
-        let format = self.input_format;
         let node = self.node_mut(member);
         node.boot(&config, rules, now, seed);
-        node.set_input_format(format);
         let process = node.process(member);
         // Startup truncates a torn WAL record, which may have dropped an entry.
         self.record_dropped_entries(member, &tail, None);
@@ -413,8 +393,7 @@ impl World {
         }
         // Connections end with their process, so a restarted member does not receive packets sent
         // before it started.
-        let survives_restart = self.config.flags.quirks().hears_the_dead;
-        let restarted_since = !survives_restart && self.nodes[to].started_at > packet.sent;
+        let restarted_since = self.nodes[to].started_at > packet.sent;
         if restarted_since || self.nodes[to].power == Power::Down {
             let sender = self.nodes[from].process(from);
             let at = self.now + self.config.delays.peer_link.sample(&mut self.rng);
@@ -532,13 +511,6 @@ impl World {
     /// Returns the cluster's configuration.
     pub fn config(&self) -> &Config {
         &self.config
-    }
-
-    /// Returns the settings that create another cluster like this one.
-    pub fn settings(&self) -> Settings {
-        Config::clone(&self.config)
-            .with_auto_compaction(self.auto_compaction)
-            .with_stalling_cuts(self.cuts_stall)
     }
 
     /// Returns the Raft safety rules that are currently enabled on the members.

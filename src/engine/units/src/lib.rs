@@ -17,6 +17,7 @@ pub mod golang;
 pub mod sentences;
 mod settings;
 pub mod shared_list;
+pub mod stored;
 mod text_file;
 pub mod wire;
 
@@ -28,7 +29,6 @@ pub use determinism::hash::StateHash;
 pub use determinism::rng::Rng;
 pub use files::{DEFAULT_WORKING_DIR, Entry, FILES_BYTES_MAX, FileError, Files};
 pub use sentences::{Between, Say, Speech};
-pub use settings::input_format::InputFormat;
 pub use settings::keepalive::{ClientConn, Pings};
 pub use settings::release::Release;
 pub use text_file::{NoText, decode_text_file, excerpt, normalize_text, strip_ansi_escapes};

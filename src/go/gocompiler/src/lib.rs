@@ -37,7 +37,6 @@ use emit::Emitter;
 use scan::CompileError;
 use syntax::File;
 use token::Pos;
-use units::InputFormat;
 
 /// Compiles a single-file Go program. `library` returns the source files of the package with a
 /// given import path.
@@ -49,18 +48,7 @@ pub fn compile(
     text: &str,
     library: fn(&str) -> Option<Vec<String>>,
 ) -> Result<Code, String> {
-    compile_in_format(name, text, library, InputFormat::default())
-}
-
-/// Like [`compile`], but with the library as it was in the script format `format`.
-pub fn compile_in_format(
-    name: &str,
-    text: &str,
-    library: fn(&str) -> Option<Vec<String>>,
-    format: InputFormat,
-) -> Result<Code, String> {
     let mut checker = Checker::new(library);
-    checker.format = format;
     checker.next_pos = text.len() as Pos + 1;
     checker.sources.insert(0, text.into());
     let (parsed, mut errors) = parse::parse_file(text, 0, &mut checker.next_id);
@@ -78,10 +66,8 @@ pub fn compile_in_format(
             return Err(format_errors(name, text, errors));
         }
     };
-    if format >= InputFormat::V7 {
-        library::resolve_imports(&mut file.imports);
-    }
-    let exists = |path: &str| library(path).is_some() && library::is_available_in(format, path);
+    library::resolve_imports(&mut file.imports);
+    let exists = |path: &str| library(path).is_some();
     if let Some(load_error) = package_load_error(name, text, &file, exists) {
         return Err(load_error);
     }

@@ -27,7 +27,7 @@ use ctl::{
 };
 use etcd::api::StreamResponse;
 use requests::StdinState;
-use units::{InputFormat, Micros, StateHash};
+use units::{Micros, StateHash};
 
 pub use gocompiler::{
     Highlight, MISSING, complete_member, completions, format_source, highlight, with_generated_main,
@@ -150,10 +150,7 @@ pub fn launch_file(context: &mut JobContext, launch: &Launch) -> Result<GoProgra
             "{name}: file is too large ({size} bytes; the limit is {MAX_SOURCE_BYTES})"
         )));
     }
-    if context.input_format >= InputFormat::V7 {
-        require_utf8(&text).map_err(|error| fail(format!("{name}: {error}")))?;
-    }
-    let text = String::from_utf8_lossy(&text);
+    let text = require_utf8(&text).map_err(|error| fail(format!("{name}: {error}")))?;
     // Go ignores a byte order mark at the start of a file.
     let text = text.trim_start_matches('\u{feff}').to_owned();
     let spec = ProgramSpec {
@@ -218,14 +215,13 @@ fn common_program_spec(launch: &Launch) -> ProgramSpec {
 fn start_program(
     context: &mut JobContext,
     launch: &Launch,
-    mut spec: ProgramSpec,
+    spec: ProgramSpec,
 ) -> Result<GoProgram, String> {
     let mut input_hash = StateHash::new();
     input_hash.bytes(spec.text.as_bytes());
     for arg in spec.words.iter().chain(&spec.environment) {
         input_hash.bytes(arg.as_bytes());
     }
-    spec.set_input_format(context.input_format);
     context.endpoints = vec![launch.single_default_endpoint().to_owned()];
     let state = state::start_with_registered_starter(&spec)?;
     let mut program = GoProgram {

@@ -5,36 +5,31 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use super::{Program, ProgramInput, ProgramOutput, ProgramSpec, state::parse_format_entry};
-use gocompiler::{compile_in_format, package_loader};
+use super::{Program, ProgramInput, ProgramOutput, ProgramSpec};
+use gocompiler::{compile, package_loader};
 use gomachine::{Breakpoint, DebugSnapshot, Machine, code::Code};
-use units::{InputFormat, Release};
+use units::Release;
 
 /// The capacity of the compile cache. When the cache is full, the entry with the smallest key is
 /// evicted.
 const MAX_CACHED_PROGRAMS: usize = 64;
 
-type CacheKey = (usize, InputFormat, String, String);
+type CacheKey = (usize, String, String);
 type CompileResult = Result<Arc<Code>, String>;
 
-/// Compile results by release, script format, file name and source. Time travel restarts programs often, and the
-/// same source always compiles to the same code.
+/// Compile results by release, file name and source. Time travel restarts programs often, and the same
+/// source always compiles to the same code.
 static COMPILE_CACHE: Mutex<BTreeMap<CacheKey, CompileResult>> = Mutex::new(BTreeMap::new());
 
 /// Compiles a program against the etcd client of `release`, or returns the cached result. The error
 /// is the compiler output that `go run` would print.
-pub(super) fn compile_cached(
-    release: Release,
-    format: InputFormat,
-    name: &str,
-    text: &str,
-) -> CompileResult {
-    let cache_key = (release.index(), format, name.to_owned(), text.to_owned());
+pub(super) fn compile_cached(release: Release, name: &str, text: &str) -> CompileResult {
+    let cache_key = (release.index(), name.to_owned(), text.to_owned());
     let mut cache = COMPILE_CACHE.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some(cached) = cache.get(&cache_key) {
         return cached.clone();
     }
-    let result = compile_in_format(name, text, package_loader(release), format).map(Arc::new);
+    let result = compile(name, text, package_loader(release)).map(Arc::new);
     if cache.len() == MAX_CACHED_PROGRAMS {
         cache.pop_first();
     }
@@ -46,7 +41,7 @@ pub(super) fn compile_cached(
 /// compiles.
 #[must_use]
 pub fn compile_errors(release: Release, name: &str, text: &str) -> String {
-    compile_cached(release, InputFormat::default(), name, text)
+    compile_cached(release, name, text)
         .err()
         .unwrap_or_default()
 }
@@ -59,13 +54,10 @@ pub fn create_machine(spec: &ProgramSpec) -> Result<Machine, String> {
     let code = if spec.is_shell_line() {
         super::shell_line::compile_shell_line(spec)?
     } else {
-        compile_cached(spec.release, spec.input_format(), &spec.name, &spec.text)?
+        compile_cached(spec.release, &spec.name, &spec.text)?
     };
     let mut machine = Machine::new(code, spec.words.clone(), spec.clock, spec.chance);
     machine.environment.clone_from(&spec.environment);
-    machine
-        .environment
-        .retain(|entry| parse_format_entry(entry).is_none());
     Ok(machine)
 }
 

@@ -52,10 +52,9 @@ impl GoProgram {
                 message,
                 patience,
                 token,
-                mut client,
+                client,
                 line,
             } => {
-                client.requires_leader &= !context.legacy;
                 (context.token, context.client) = (token, Some(client));
                 if let Some(request) = decode_request(&method, &message) {
                     let call = context.call_at_endpoints(endpoints, request, patience);
@@ -76,7 +75,7 @@ impl GoProgram {
                 method,
             } => {
                 // clientv3 requires a leader on every keep-alive stream (`NewLeaseFromLeaseClient`).
-                client.requires_leader = method == "lease/keepalive" && !context.legacy;
+                client.requires_leader = method == "lease/keepalive";
                 (context.token, context.client) = (token, Some(client));
                 context.endpoints = endpoints;
                 context.lone = method == "watch";

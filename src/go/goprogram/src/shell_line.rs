@@ -150,7 +150,7 @@ pub(super) fn compile_shell_line(spec: &ProgramSpec) -> Result<Arc<Code>, String
             None if !is_expression => wrap_in_program(spec, line, &[]),
             None => wrap_in_program(spec, if prints_result { &print_call } else { value }, &[]),
         };
-        compile_cached(spec.release, spec.input_format(), "", &source)
+        compile_cached(spec.release, "", &source)
     };
     let result = match compile(true) {
         // The call has no results to print.

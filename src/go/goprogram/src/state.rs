@@ -13,7 +13,7 @@ use std::{
 };
 
 use gomachine::{Breakpoint, DebugSnapshot, ExecutionBatch};
-use units::{InputFormat, Release};
+use units::Release;
 
 /// The error that `go run` prints when no Go runtime is available.
 const COMPILER_UNAVAILABLE_MESSAGE: &str =
@@ -38,32 +38,7 @@ pub struct ProgramSpec {
     pub release: Release,
 }
 
-/// Starts the entry that holds the script version of a program from an older script. `ProgramSpec` is
-/// frozen, so the entry is in its environment. It cannot be a variable, because it has no `=`.
-const FORMAT_ENTRY_PREFIX: &str = "script version ";
-
-/// Returns the script format that an entry of a program's environment holds, or `None` for a variable.
-pub(super) fn parse_format_entry(entry: &str) -> Option<InputFormat> {
-    InputFormat::from_number(entry.strip_prefix(FORMAT_ENTRY_PREFIX)?.parse().ok()?)
-}
-
 impl ProgramSpec {
-    pub(super) fn set_input_format(&mut self, format: InputFormat) {
-        // The entry is hashed, and the packages have not changed since version 8.
-        if format < InputFormat::V8 {
-            let entry = format!("{FORMAT_ENTRY_PREFIX}{}", format.number());
-            self.environment.push(entry);
-        }
-    }
-
-    /// Returns the script format that selects the version of the bundled packages.
-    pub(super) fn input_format(&self) -> InputFormat {
-        let mut entries = self.environment.iter();
-        entries
-            .find_map(|entry| parse_format_entry(entry))
-            .unwrap_or_default()
-    }
-
     /// Returns whether this is a single line typed at the interactive Go prompt, as opposed to a
     /// source file.
     pub const fn is_shell_line(&self) -> bool {

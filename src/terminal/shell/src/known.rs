@@ -97,14 +97,3 @@ pub(crate) fn program_name_at_install_path(path: &str) -> Option<&str> {
     let (directory, name) = path.rsplit_once('/')?;
     (BIN_DIRECTORIES.contains(&directory) || DOWNLOADED_PROGRAMS.contains(&name)).then_some(name)
 }
-
-/// Converts `ETCD_*` environment variables to the equivalent etcd flags. Place explicit flags after
-/// the result, so that they take precedence.
-pub(crate) fn etcd_flags_from_environment(
-    environment: Vec<(String, String)>,
-) -> impl Iterator<Item = Vec<u8>> {
-    environment.into_iter().filter_map(|(name, value)| {
-        let flag = name.strip_prefix("ETCD_")?.to_lowercase().replace('_', "-");
-        Some(format!("--{flag}={value}").into_bytes())
-    })
-}

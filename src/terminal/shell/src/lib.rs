@@ -107,16 +107,6 @@ fn is_fill_command(words: &[Vec<u8>]) -> bool {
 /// Starts a command with access to `files`, and returns the job and its first effects. If the
 /// command can't run, the job has already ended and the effects contain the error message.
 pub fn start_job(launch: Launch, files: &mut Files) -> (Job, Vec<Effect>) {
-    let format = units::InputFormat::from_legacy_flag(launch.legacy);
-    start_job_in_format(launch, format, files)
-}
-
-/// Like [`start_job`], but with the behavior of a script version.
-pub fn start_job_in_format(
-    launch: Launch,
-    format: units::InputFormat,
-    files: &mut Files,
-) -> (Job, Vec<Effect>) {
     let (_, words) = ctl::resolve_program(launch.release, &launch.words);
     let title = String::from_utf8_lossy(&words.join(&b' ')).into_owned();
     let mut job = Job {
@@ -130,8 +120,6 @@ pub fn start_job_in_format(
     job.context.now = launch.unix;
     job.context.input_size = launch.input_size;
     job.context.shell = launch.shell;
-    job.context.legacy = launch.legacy;
-    job.context.input_format = format;
     job.context.chance = Rng::new(launch.chance);
     std::mem::swap(&mut job.context.files, files);
     let started = ProgramState::start_program(&mut job.context, &launch);
@@ -166,9 +154,7 @@ impl ProgramState {
             if word == b"curl" {
                 let started = curl::begin(context, rest).map_err(|mut failure| {
                     let message = failure.lines.trim_start_matches("curl: ");
-                    if let Some(text) =
-                        programs::explain_missing_option("curl", message, context.input_format)
-                    {
+                    if let Some(text) = programs::explain_missing_option("curl", message) {
                         failure.lines = format!("curl: {text}");
                     }
                     failure

@@ -116,7 +116,7 @@ pub(crate) fn start_utility(
         let mut outcome = date(args, context.now);
         let error = String::from_utf8_lossy(&outcome.err);
         let error = error.trim_start_matches("date: ");
-        if let Some(text) = programs::explain_missing_option("date", error, context.input_format) {
+        if let Some(text) = programs::explain_missing_option("date", error) {
             outcome.err = format!("date: {text}").into_bytes();
         }
         return exit_with_outcome(context, outcome);
@@ -147,7 +147,7 @@ fn run_to_completion(
     input: &[u8],
 ) -> Outcome {
     let mut work = Work::new(&mut context.files, environment, input);
-    (work.input_format, work.reached_limit) = (context.input_format, context.input_limit);
+    work.reached_limit = context.input_limit;
     let outcome = run_in(&mut work, words);
     context.reached_limit = work.reached_limit;
     outcome
@@ -173,7 +173,6 @@ fn run_filter_step(
     work.unix = context.now;
     work.input_size = context.input_size;
     work.chance = context.chance;
-    work.input_format = context.input_format;
     let result = step(&mut work);
     context.reached_limit = work.reached_limit;
     let (out, err, chance) = (work.out, work.err, work.chance);

@@ -53,7 +53,6 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
         }
         OpenStatus::Opening(percent) => (strings.opening)(percent),
         OpenStatus::Opened(ReplayOutcome::StoppedAtLine(line)) => (strings.partly_replayed)(line),
-        OpenStatus::Opened(ReplayOutcome::LacksRelease) => strings.lacks_release.to_owned(),
         OpenStatus::Opened(ReplayOutcome::Unfinished(line)) => (strings.unfinished)(line),
         OpenStatus::UnusableSettings(problems) => {
             let problems: Vec<String> = problems

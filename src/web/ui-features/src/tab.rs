@@ -150,7 +150,7 @@ fn switch_to_tour(host: &Host) {
     if !host.has_started_stages() && !can_start_tour(host) {
         host.switch_session(
             |_| false,
-            || Some(Session::ready_with_settings(initial_session::tour_config())),
+            || Some(Session::with_ready_cluster(initial_session::tour_config())),
         );
         host.set_origin(SessionOrigin::Tour);
         host.open_player(built_in_tour());
@@ -212,7 +212,7 @@ pub(crate) fn leave_lesson(host: &Host) {
 /// Whether the session is still the untouched default cluster, which the tour requires.
 fn can_start_tour(host: &Host) -> bool {
     host.input_count() == 0
-        && host.read(|session| session.world().settings() == initial_session::tour_config())
+        && host.read(|session| session.world().config().clone() == initial_session::tour_config())
 }
 
 /// Returns the user-written lesson that this session belongs to, but only if the lesson is divided

@@ -20,7 +20,7 @@ use etcd::{
 use session::notice_to_event;
 use shell::{Job, grammar};
 use sim::{Notice, Owner, World};
-use units::{Files, InputFormat, Micros};
+use units::{Files, Micros};
 
 /// The maximum number of shells that the fuzzer's clients use. It is below the web app's limit, so
 /// that any counterexample can be opened there.
@@ -100,10 +100,7 @@ impl Clients {
             Some(request) => {
                 let owner = self.register_command(shell, None, must_succeed);
                 let seed = session::command_seed(world, self.submitted_lines);
-                let endpoints = match world.input_format() >= InputFormat::V9 {
-                    true => ctl::shuffle_endpoints(endpoints, seed),
-                    false => endpoints,
-                };
+                let endpoints = ctl::shuffle_endpoints(endpoints, seed);
                 self.send_call(world, (owner, 1), endpoints, request, timeout);
             }
             None => self.launch_etcdctl(world, shell, &line, must_succeed),
@@ -192,10 +189,8 @@ impl Clients {
             input_size: None,
             chance: session::command_seed(world, self.submitted_lines),
             shell: false,
-            legacy: false,
         };
-        let (job, effects) =
-            shell::start_job_in_format(launch, world.input_format(), &mut self.files);
+        let (job, effects) = shell::start_job(launch, &mut self.files);
         let owner = self.register_command(shell, Some((Box::new(job), stdin)), must_succeed);
         self.apply_effects(world, owner, effects);
     }

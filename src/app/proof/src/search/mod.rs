@@ -152,13 +152,12 @@ impl Search {
         let has_seeds_left = self.seed.wrapping_sub(self.options.first) < self.options.seeds;
         self.stage = if has_seeds_left {
             // The counterexample of a deliberate bug is for teaching, so it leaves out other features.
-            let plan = plan(self.seed, &self.options);
-            let settings = match self.options.mutant {
-                None => crate::settings_for_seed(plan.config.clone(), self.seed),
-                Some(_) => plan.config.clone().into(),
-            };
-            let run = Run::with_settings(plan, settings, units::InputFormat::default());
-            SearchStage::Running(Box::new(run))
+            let mut plan = plan(self.seed, &self.options);
+            match self.options.mutant {
+                None => plan.config = crate::config_for_seed(plan.config, self.seed),
+                Some(_) => plan.config.cuts_stall = false,
+            }
+            SearchStage::Running(Box::new(Run::new(plan)))
         } else {
             SearchStage::Finished
         };
@@ -232,7 +231,7 @@ impl Progress {
 
 fn build_counterexample(seed: u64, shrink: &Shrink, events: u64) -> Counterexample {
     let (plan, violation, _) = shrink.best();
-    let mut run = shrink.start_run(plan.clone());
+    let mut run = Run::new(plan.clone());
     // The result is already known. This run only collects the actions performed.
     let _ending = run.run_to_end();
     let invariant = violation.property;
@@ -244,8 +243,8 @@ fn build_counterexample(seed: u64, shrink: &Shrink, events: u64) -> Counterexamp
         seed,
         violation: violation.clone(),
         events,
-        script: script::write_with_settings(
-            &run.world().settings(),
+        script: script::write(
+            run.world().config(),
             run.performed_actions(),
             plan.end,
             &notes,
@@ -260,7 +259,5 @@ fn build_counterexample(seed: u64, shrink: &Shrink, events: u64) -> Counterexamp
 /// # Errors
 /// Fails if the script cannot be parsed or uses something that the checker does not support.
 pub fn play(text: &str) -> Result<Ending, String> {
-    let (plan, saved) = script::parse(text)?;
-    let format = saved.newest_input_format().unwrap_or_default();
-    Ok(Run::with_settings(plan, saved.settings, format).run_to_end())
+    Ok(Run::new(script::parse(text)?).run_to_end())
 }

@@ -106,7 +106,7 @@ pub(super) fn check_recovered(world: &World, clients: &Clients) -> CheckResult {
     let Some(first) = servers.first().map(|server| server.state()) else {
         return Ok(());
     };
-    let compacts = world.settings().auto_compaction != etcd::AutoCompaction::Off;
+    let compacts = world.config().clone().auto_compaction != etcd::AutoCompaction::Off;
     for server in &servers {
         let state = server.state();
         let same = state.consistent_index() == first.consistent_index();

@@ -13,8 +13,8 @@ use crate::{
     checkers::{CheckResult, Checker, ClientViolation, Invariant, Violation},
     linearizability,
 };
-use sim::{Fault, Happened, MembershipState, Node, PacketAction, Settings, World};
-use units::{InputFormat, Micros};
+use sim::{Fault, Happened, MembershipState, Node, PacketAction, World};
+use units::Micros;
 
 /// The maximum number of search steps that the linearizability checker may take in one run.
 const LINEARIZABILITY_STEP_LIMIT: u64 = 10_000;
@@ -62,25 +62,8 @@ impl Run {
     /// Creates a run of `plan` that has not processed any events yet.
     #[must_use]
     pub fn new(plan: Plan) -> Self {
-        Self::with_auto_compaction(plan, etcd::AutoCompaction::Off)
-    }
-
-    /// Like [`Self::new`], but the cluster has this setting, for which a [`Plan`] has no room.
-    #[must_use]
-    pub fn with_auto_compaction(plan: Plan, setting: etcd::AutoCompaction) -> Self {
-        let settings = plan.config.clone().with_auto_compaction(setting);
-        Self::with_settings(plan, settings, InputFormat::default())
-    }
-
-    /// Like [`Self::new`], but with the settings for which a [`Plan`] has no room, and with the
-    /// behavior of a script version. The plan's configuration replaces the one in `settings`.
-    #[must_use]
-    pub fn with_settings(plan: Plan, mut settings: Settings, format: InputFormat) -> Self {
-        settings.config = plan.config;
-        let mut world = World::with_settings(settings);
-        world.set_input_format(format);
         Self {
-            world,
+            world: World::new(plan.config),
             checker: Checker::default().require_no_disruption(),
             clients: Clients::default(),
             acts: plan.acts.into(),

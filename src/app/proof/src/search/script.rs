@@ -9,7 +9,7 @@ use session::{
     Input,
     script::{InputKeyword, Script, ScriptTime, Style},
 };
-use sim::{Config, Settings};
+use sim::Config;
 use units::Micros;
 
 /// Returns the web app's name for the shell with this zero-based index, such as `shell 1`.
@@ -20,16 +20,6 @@ fn shell_name(shell: usize) -> String {
 /// Formats the performed actions in `done` as a session script that ends at time `end`. Each of
 /// `notes` becomes a comment line at the top.
 pub fn write(config: &Config, done: &[PerformedAction], end: Micros, notes: &[String]) -> String {
-    write_with_settings(&config.clone().into(), done, end, notes)
-}
-
-/// Like [`write()`], but with all settings.
-pub fn write_with_settings(
-    settings: &Settings,
-    done: &[PerformedAction],
-    end: Micros,
-    notes: &[String],
-) -> String {
     let mut open = vec![0];
     let mut inputs = Vec::new();
     for PerformedAction { at, act } in done {
@@ -60,14 +50,14 @@ pub fn write_with_settings(
         events: None,
     };
     let notes: String = notes.iter().map(|note| format!("# {note}\n")).collect();
-    notes + &Script::new(settings.clone(), inputs, end).to_text(Style::Readable)
+    notes + &Script::new(config.clone(), inputs, end).to_text(Style::Readable)
 }
 
-/// Parses a session script into a plan. The script has the settings that a plan cannot hold.
+/// Parses a session script into a plan.
 ///
 /// # Errors
 /// Returns a message if the script is invalid or uses a feature that the checker does not support.
-pub fn parse(text: &str) -> Result<(Plan, Script), String> {
+pub fn parse(text: &str) -> Result<Plan, String> {
     let script = Script::parse(text).map_err(|error| error.to_string())?;
     let [branch] = script.branches.as_slice() else {
         return Err("cannot check a script that has multiple branches".to_owned());
@@ -103,10 +93,9 @@ pub fn parse(text: &str) -> Result<(Plan, Script), String> {
         };
         acts.push((recorded.place.time, act));
     }
-    let plan = Plan {
-        config: script.settings.config.clone(),
+    Ok(Plan {
+        config: script.config.clone(),
         acts,
         end: branch.end.time,
-    };
-    Ok((plan, script))
+    })
 }

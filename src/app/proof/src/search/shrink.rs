@@ -46,8 +46,6 @@ const SEEDS_PER_REMOVAL: usize = 12;
 #[derive(Debug)]
 pub struct Shrink {
     best: Plan,
-    settings: sim::Settings,
-    format: units::InputFormat,
     violation: Violation,
     events: u64,
     /// The end time of the original plan. A violation that only the final checks detect needs all
@@ -78,8 +76,6 @@ impl Shrink {
         let half = best.acts.len().div_ceil(2).max(1);
         Self {
             best,
-            settings: run.world().settings(),
-            format: run.world().input_format(),
             violation,
             events: run.world().event_count(),
             end_max,
@@ -95,11 +91,6 @@ impl Shrink {
         }
     }
 
-    /// Creates a run of `plan` with the settings of the original run.
-    pub(super) fn start_run(&self, plan: Plan) -> Run {
-        Run::with_settings(plan, self.settings.clone(), self.format)
-    }
-
     /// Runs trials for at most `events` simulation events and subtracts the number processed.
     /// Returns `true` once shrinking has finished.
     pub fn advance(&mut self, events: &mut u64) -> bool {
@@ -107,7 +98,7 @@ impl Shrink {
             let (plan, mut run) = match self.trial.take() {
                 Some(trial) => trial,
                 None => match self.next_candidate() {
-                    Some(plan) => (plan.clone(), self.start_run(plan)),
+                    Some(plan) => (plan.clone(), Run::new(plan)),
                     None => {
                         self.start_next_pass();
                         continue;
@@ -249,7 +240,7 @@ impl Shrink {
     /// Replays the best plan and returns a copy whose actions are the concrete faults and command
     /// lines that were performed.
     fn to_command_lines(&self) -> Plan {
-        let mut run = self.start_run(self.best.clone());
+        let mut run = Run::new(self.best.clone());
         // The result of this plan is already known.
         let _ending = run.run_to_end();
         let acts = run

@@ -396,7 +396,7 @@ fn first_line_location(lines: &[LessonLine]) -> SourceLine {
 fn open_and_check_setup(lesson: &Lesson) -> Result<Session, LessonError> {
     if play::config(lesson).is_err() {
         let mut settings = lesson.world.split_whitespace();
-        let setting = settings.find(|setting| session::script::parse_settings(setting).is_err());
+        let setting = settings.find(|setting| session::script::parse_config(setting).is_err());
         let setting = units::excerpt(setting.unwrap_or(&lesson.world));
         return Err(lesson_error(
             lesson.world_at,

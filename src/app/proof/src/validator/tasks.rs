@@ -40,7 +40,7 @@ pub fn check_tasks(lesson: &Lesson) -> Result<(), LessonError> {
 /// Returns copies of the lesson with other seeds but the same first leader, which a task may name.
 fn with_other_seeds(lesson: &Lesson) -> impl Iterator<Item = (u64, Lesson)> {
     let first_leader = |lesson: &Lesson| {
-        Session::ready_with_settings(play::config(lesson).ok()?)
+        Session::with_ready_cluster(play::config(lesson).ok()?)
             .cluster()
             .leader
     };

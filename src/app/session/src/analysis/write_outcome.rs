@@ -22,7 +22,7 @@ use crate::{
 use etcd::record::request_id_of;
 use raft::Body;
 use sim::{DroppedLogEntry, Node, Overwrite, Owner, Packet, Payload, Power, Trail};
-use units::{Arrange, Index, InputFormat, Term};
+use units::{Arrange, Index, Term};
 
 /// The maximum number of writes shown for one command.
 const WRITES_MAX: usize = 20;
@@ -166,7 +166,7 @@ fn suggest_other_member(scene: &Scene, shell: &str, run: u64) -> Option<Alternat
         return None;
     }
     let endpoints = shell.endpoint.split(',');
-    if shell.uses_all_members && scene.input_format >= InputFormat::V9 {
+    if shell.uses_all_members {
         // The shell moves on by itself, but only once the request has failed.
         let is_up = |member: &usize| world.node(*member).map(Node::power) == Some(Power::Up);
         let next = scene.members_in_turn(endpoints).into_iter().find(is_up)?;

@@ -59,7 +59,7 @@ impl Session {
         if writes != Err(ExportError::Forgotten) {
             return writes;
         }
-        let mut copy = Self::with_settings(self.world().settings());
+        let mut copy = Self::new(self.world().config().clone());
         let (mut all, mut cursor) = (Vec::new(), ExportCursor::default());
         let (branch, target) = (
             &self.branches[self.current_branch],

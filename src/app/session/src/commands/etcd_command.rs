@@ -93,7 +93,7 @@ const SUPPORTED_FLAGS: [&str; 9] = [
     "initial-cluster-token",
 ];
 
-/// Parses an `etcd` command of script version 7 or earlier, which accepts only `SUPPORTED_FLAGS`.
+/// Parses an `etcd` command without running it, so only `SUPPORTED_FLAGS` are accepted.
 pub(super) fn parse(args: &[&str], names: &[String]) -> Result<SimCommand, CommandError> {
     let flags = EtcdFlags::from_args(args).filter(|flags| {
         flags.are_complete

@@ -1,6 +1,5 @@
 //! Applies the `ETCD_*` variables of an `etcd` command and checks its flags, as etcd does before it
-//! starts (`verifyEnv` in `pkg/flags/flag.go`, `Validate` in `server/embed/config.go`). Inputs before
-//! script version 9 skip these checks.
+//! starts (`verifyEnv` in `pkg/flags/flag.go`, `Validate` in `server/embed/config.go`).
 
 use std::net::IpAddr;
 

@@ -26,9 +26,6 @@ sentences! {
     ProxyNotSimulated(proxy: String)
         "\"{proxy}\" is not simulated. Connect to the members directly",
         "没有模拟 {proxy}，请直接连接成员";
-    UseSimRestart(command: String)
-        "etcd was not started, because the etcd command cannot force a new cluster here. Run \"{command}\" instead",
-        "etcd 没有启动：这里的 etcd 命令不能强制创建新集群。请改用 {command}";
     UrlChangeNotSimulated(url: String)
         "etcd was not started, because the simulator cannot change a member's client URL. Use --advertise-client-urls \"{url}\"",
         "etcd 没有启动：模拟器不能修改成员的客户端 URL。请使用 --advertise-client-urls {url}";
@@ -103,7 +100,6 @@ impl Notice {
                 Self::FlagsNotSimulated,
                 Self::OtherClusterRuns,
                 Self::ProxyNotSimulated,
-                Self::UseSimRestart,
                 Self::UrlChangeNotSimulated,
                 Self::UnrecognizedVariables,
                 Self::NoServiceManager,

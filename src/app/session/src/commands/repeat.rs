@@ -1,8 +1,6 @@
 //! Emulates the Unix `watch COMMAND`, which runs a command repeatedly. `watch KEY` is left to
 //! etcdctl.
 
-use units::InputFormat;
-
 /// A space-separated list of programs. If `watch` is followed by one of them, it means the Unix
 /// `watch` command rather than `etcdctl watch`.
 const WATCHABLE_PROGRAMS: &str = " crictl curl etcdctl etcdutl goreman kubectl sudo systemctl ";
@@ -11,7 +9,7 @@ const DEFAULT_INTERVAL: &str = "2";
 
 /// Returns a shell loop that emulates `watch COMMAND`, or `None` if `line` is not such a command.
 /// The loop prints the output whenever it changes, ignoring ages such as "5 seconds ago".
-pub(crate) fn watch_loop_script(line: &str, format: InputFormat) -> Option<String> {
+pub(crate) fn watch_loop_script(line: &str) -> Option<String> {
     let (mut rest, mut interval) = (line.strip_prefix("watch ")?.trim(), DEFAULT_INTERVAL);
     while let Some(flag) = rest.strip_prefix('-') {
         let (flag, after_flag) = flag.split_once(' ')?;
@@ -34,11 +32,7 @@ pub(crate) fn watch_loop_script(line: &str, format: InputFormat) -> Option<Strin
         .any(|known| known == program)
         || command.starts_with("k get ");
     is_command.then(|| {
-        let seconds = match format < InputFormat::V6 {
-            true => Some(DEFAULT_INTERVAL),
-            false => parse_interval(interval),
-        };
-        let Some(seconds) = seconds else {
+let Some(seconds) = parse_interval(interval) else {
             let argument = interval.replace('\'', "");
             return format!("echo 'watch: failed to parse argument: {argument}' >&2; false");
         };
@@ -77,7 +71,7 @@ mod tests {
             "watch \"crictl ps | grep etcd\"",
             "watch 'etcdctl get a'",
         ] {
-            assert!(watch_loop_script(line, InputFormat::V6).is_some(), "{line}");
+            assert!(watch_loop_script(line).is_some(), "{line}");
         }
         for line in [
             "watch a",
@@ -87,7 +81,7 @@ mod tests {
             "watch crictl",
             "get a",
         ] {
-            assert_eq!(watch_loop_script(line, InputFormat::V6), None, "{line}");
+            assert_eq!(watch_loop_script(line), None, "{line}");
         }
     }
 }

@@ -131,14 +131,6 @@ impl PartialCommand {
         }
     }
 
-    /// Returns whether the command is inside a here-document with an unquoted delimiter, where
-    /// variables are expanded.
-    pub(crate) fn is_in_unquoted_heredoc(&self) -> bool {
-        let is_quoted = |text: &str| text.trim_start().starts_with(['\'', '"', '\\']);
-        let delimiter = self.text.split_once("<<").map(|pair| pair.1);
-        self.heredoc_delimiter.is_some() && delimiter.is_some_and(|delimiter| !is_quoted(delimiter))
-    }
-
     /// Completes the command at the end of input, adding the delimiter of an open here-document.
     pub(crate) fn finish(mut self) -> CompleteCommand {
         let Some((delimiter, _)) = self.heredoc_delimiter else {

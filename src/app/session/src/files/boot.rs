@@ -9,7 +9,6 @@ use crate::{
     view::{DataDirError, Diagnostic, FaultEvent},
 };
 use etcd::backend::{BadBackend, Boot};
-use units::InputFormat;
 
 /// Returns the path of the file that etcd preallocates for its next WAL segment. A member writes to
 /// its simulated disk and not to its data directory, so this file shows that the directory is no
@@ -41,10 +40,9 @@ impl Scene {
         self.world
             .restart_cluster_from_data_dirs(boots)
             .map_err(Diagnostic::Boot)?;
-        if self.input_format >= InputFormat::V8 {
-            for directory in directories {
-                self.mark_data_dir_as_started(directory);
-            }
+
+        for directory in directories {
+            self.mark_data_dir_as_started(directory);
         }
         // Report the boot in the shells' transcripts and on the timeline.
         self.announce_fault_event(FaultEvent::Booted(names));

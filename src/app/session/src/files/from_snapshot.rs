@@ -25,19 +25,7 @@ impl Session {
     ///
     /// # Errors
     /// Fails if the file is not a valid snapshot, or is too large.
-    pub fn from_snapshot(config: Config, name: &str, file: Bytes) -> Result<Self, Refusal> {
-        Self::from_snapshot_with_settings(config.into(), name, file)
-    }
-
-    /// Like [`Self::from_snapshot`], but with all settings.
-    ///
-    /// # Errors
-    /// Fails if the file is not a valid snapshot, or is too large.
-    pub fn from_snapshot_with_settings(
-        mut config: sim::Settings,
-        name: &str,
-        file: Bytes,
-    ) -> Result<Self, Refusal> {
+    pub fn from_snapshot(mut config: Config, name: &str, file: Bytes) -> Result<Self, Refusal> {
         let size = file.len() as u64;
         if size > MAX_SNAPSHOT_BYTES {
             return Err(Refusal::Large(name.to_owned(), size));
@@ -63,7 +51,7 @@ impl Session {
             }
         }
         let is_kubeadm = config.kubeadm;
-        let mut session = Self::with_settings(config);
+        let mut session = Self::new(config);
         session.apply_input(Input::Borrow(borrowed))?;
         let line = format!("sim restore {path}");
         if is_kubeadm {

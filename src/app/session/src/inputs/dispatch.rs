@@ -1,26 +1,10 @@
 //! Passes each kind of input to its handler, both when it is new and when it is replayed.
 
-use crate::{ALL_MEMBERS, Input, JournalEntry, Refusal, scene::Scene, view::ShellKind};
-use units::InputFormat;
+use crate::{ALL_MEMBERS, Input, Refusal, scene::Scene, view::ShellKind};
 
 impl Scene {
-    /// Applies one user input, with the behavior of its format.
-    pub(crate) fn apply_entry(&mut self, entry: &JournalEntry) -> Result<(), Refusal> {
-        let before = self.input_format;
-        // These are also inserted into older sessions, whose behavior must not change with them.
-        if !matches!(entry.input, Input::CrashLeader { .. } | Input::Reseed(_)) {
-            self.set_input_format(entry.format);
-        }
-        self.dispatch_input(&entry.input)
-            .inspect_err(|_| self.set_input_format(before))
-    }
-
-    fn set_input_format(&mut self, format: InputFormat) {
-        self.input_format = format;
-        self.world.set_input_format(format);
-    }
-
-    fn dispatch_input(&mut self, input: &Input) -> Result<(), Refusal> {
+    /// Applies one user input.
+    pub(crate) fn dispatch_input(&mut self, input: &Input) -> Result<(), Refusal> {
         match input {
             Input::Submit { shell, line } => {
                 self.submit_text(self.require_shell_index(shell)?, line);
@@ -45,7 +29,7 @@ impl Scene {
                 if endpoint.trim().is_empty() {
                     return Err(Refusal::EmptyEndpoint);
                 }
-                let is_all = endpoint.trim() == ALL_MEMBERS && self.input_format >= InputFormat::V8;
+                let is_all = endpoint.trim() == ALL_MEMBERS;
                 let shell = self.shell_mut(shell_index);
                 endpoint.trim().clone_into(&mut shell.endpoint);
                 shell.uses_all_members = is_all;

@@ -68,9 +68,6 @@ impl Scene {
     /// because that line may have been a safety check for the rest. Lines that were typed
     /// separately still run, unless `set -e` is on.
     pub(crate) fn cancel_queued_lines(&mut self, shell_index: usize, code: i32) {
-        if self.input_format.is_legacy() {
-            return;
-        }
         let shell = self.shell_mut(shell_index);
         shell.cancellations += 1;
         let canceled =
@@ -202,9 +199,6 @@ impl Scene {
 
     /// Applies `faults` to the simulation, and announces the result in every transcript.
     pub(crate) fn apply_faults(&mut self, faults: &[Fault]) -> Result<(), Refusal> {
-        if self.input_format.is_legacy() {
-            self.wipe_stale_data();
-        }
         let had_machine_faults = self
             .world
             .nodes()
@@ -229,25 +223,6 @@ impl Scene {
             let kill = [Fault::Process(leader, sim::ProcessFault::Kill)];
             let result = self.attribute_faults(self.crash_input, |scene| scene.apply_faults(&kill));
             debug_assert_eq!(result, Ok(()));
-        }
-    }
-
-    /// Wipes the disk of each added member that still has a removed member's data. Old saved
-    /// scripts (format version 4 or earlier) expect an added member to start on an empty data
-    /// directory.
-    fn wipe_stale_data(&mut self) {
-        let count = self.world.nodes().len();
-        for member_index in 0..count {
-            if self
-                .world
-                .node(member_index)
-                .is_some_and(sim::Node::has_stale_data)
-            {
-                let wiped = self
-                    .world
-                    .fault(&Fault::Machine(member_index, sim::MachineFault::WipeDisk));
-                debug_assert_eq!(wiped, Ok(()));
-            }
         }
     }
 

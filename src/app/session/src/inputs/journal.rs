@@ -2,7 +2,7 @@
 
 use super::activity::Activity;
 use crate::{Input, Refusal, Session, script::max_written_len};
-use units::{InputFormat, Micros};
+use units::Micros;
 
 /// A point in the simulation, given by virtual time and event count. The time distinguishes two
 /// inputs that arrive between the same two events.
@@ -26,8 +26,6 @@ pub(crate) struct JournalEntry {
     pub(crate) runs: u64,
     pub(crate) activity: Activity,
     pub(crate) input: Input,
-    /// The script version whose behavior the input has.
-    pub(crate) format: InputFormat,
     /// Whether the input is text that a command read without showing it.
     pub(crate) is_hidden: bool,
     /// The most bytes that the branch's inputs up to and including this one take in a script.
@@ -41,16 +39,11 @@ impl Session {
     /// Returns an error that explains why the input was rejected. The session is then unchanged.
     pub fn apply_input(&mut self, input: Input) -> Result<(), Refusal> {
         self.make_room_for(&input)?;
-        self.apply_input_in_format(input, self.format_of_new_inputs)
+        self.apply_recorded_input(input)
     }
 
-    /// Like [`Self::apply_input`], but for an input that was recorded in `format`. The session's limits
-    /// do not apply, because a replay must be complete.
-    pub(crate) fn apply_input_in_format(
-        &mut self,
-        input: Input,
-        format: InputFormat,
-    ) -> Result<(), Refusal> {
+    /// Like [`Self::apply_input`], but the session's limits do not apply, because a replay must be complete.
+    pub(crate) fn apply_recorded_input(&mut self, input: Input) -> Result<(), Refusal> {
         self.reject_if_in_past()?;
         let earlier = self.branches[self.current_branch].script_bytes_before(self.scene.inputs);
         let entry = JournalEntry {
@@ -61,14 +54,12 @@ impl Session {
             runs: self.scene.runs,
             activity: self.scene.activity(Some(&input)),
             input,
-            format,
         };
-        self.scene.apply_entry(&entry)?;
+        self.scene.dispatch_input(&entry.input)?;
         let branch = &mut self.branches[self.current_branch];
         branch.entries.push_back(entry);
         branch.record_events_and_keyframe(&mut self.scene);
         self.undone.clear();
-        self.format_of_new_inputs = self.format_of_new_inputs.max(format);
         self.store_finished_reports();
         self.discard_history_past_limits();
         Ok(())

@@ -3,7 +3,6 @@
 pub(crate) mod activity;
 mod dispatch;
 pub(crate) mod external;
-pub(crate) mod format;
 pub(crate) mod handlers;
 pub(crate) mod input;
 pub(crate) mod journal;

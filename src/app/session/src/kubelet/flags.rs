@@ -8,7 +8,6 @@ use super::{
 use crate::{scene::Scene, view::FaultEvent};
 use etcd::AutoCompaction;
 use sim::Limits;
-use units::InputFormat;
 
 /// The etcd flags that [`super::member`] and [`apply_size_flags`] read.
 const SIMULATED_FLAGS: [&str; 10] = [
@@ -24,9 +23,8 @@ const SIMULATED_FLAGS: [&str; 10] = [
     "trusted-ca-file",
 ];
 
-fn is_simulated_etcd_flag(name: &str, format: InputFormat) -> bool {
-    SIMULATED_FLAGS.contains(&name)
-        || AutoCompaction::FLAGS.contains(&name) && format >= InputFormat::V8
+fn is_simulated_etcd_flag(name: &str) -> bool {
+    SIMULATED_FLAGS.contains(&name) || AutoCompaction::FLAGS.contains(&name)
 }
 
 /// Returns the value of the flag `name`. If the flag is repeated, the last value wins.
@@ -56,11 +54,7 @@ pub(super) fn apply_size_flags(flags: &[(&str, &str)], defaults: Limits) -> Resu
 
 /// Returns the flags that differ between `program` and kubeadm's `original` container but have no
 /// effect in the simulation.
-fn ignored_flag_changes(
-    program: &ContainerSpec,
-    original: &ContainerSpec,
-    format: InputFormat,
-) -> Vec<String> {
+fn ignored_flag_changes(program: &ContainerSpec, original: &ContainerSpec) -> Vec<String> {
     let (now, before) = (program.flags(), original.flags());
     let value = |flags: &[(&str, &str)], name: &str| {
         let value = flag_value(flags, name)?;
@@ -70,8 +64,7 @@ fn ignored_flag_changes(
     };
     let mut changed = Vec::new();
     for (name, _) in now.iter().chain(&before) {
-        let is_simulated =
-            program.executable_name() == "etcd" && is_simulated_etcd_flag(name, format);
+        let is_simulated = program.executable_name() == "etcd" && is_simulated_etcd_flag(name);
         let flag = format!("--{name}");
         if !is_simulated && value(&now, name) != value(&before, name) && !changed.contains(&flag) {
             changed.push(flag);
@@ -89,9 +82,8 @@ impl Scene {
             let text = text.map(|(_, text)| furnish::render_template(self.release(), text));
             let original = text.and_then(|text| Manifest::parse(text.as_bytes()).ok());
             let original = original.as_ref().and_then(|pod| pod.containers.first());
-            let flags = original.map_or_else(Vec::new, |original| {
-                ignored_flag_changes(program, original, self.input_format)
-            });
+            let flags =
+                original.map_or_else(Vec::new, |original| ignored_flag_changes(program, original));
             if !flags.is_empty() {
                 let file = file.to_owned();
                 self.announce_fault_event(FaultEvent::FlagsIgnored { file, flags });

@@ -28,7 +28,7 @@ pub(super) const POD_TEMPLATES: [(&str, &str); 4] = [
 /// Returns the Kubernetes version that is paired with an etcd release.
 pub(crate) const fn kubernetes_version(release: Release) -> &'static str {
     match release {
-        Release::V3_5 | Release::Unnamed => "v1.23.17",
+        Release::V3_5 => "v1.23.17",
         Release::V3_7 => "v1.37.1",
     }
 }

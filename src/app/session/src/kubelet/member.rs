@@ -16,7 +16,7 @@ use etcd::{
     tls::{Certificate, Listener, parse_ca_certificates, parse_key_pair},
 };
 use sim::{Fault, Limits, Power, ProcessFault};
-use units::{Entry, Files, InputFormat, Release};
+use units::{Entry, Files, Release};
 
 /// The index of the node's etcd member, which is the only one in the cluster.
 const MEMBER_INDEX: usize = 0;
@@ -128,20 +128,12 @@ impl Scene {
         {
             return Err(format!("flag provided but not defined: -{name}\n"));
         }
-        // Until script format 4, the size flags had no effect.
-        let sizes = if self.input_format.is_legacy() {
-            &[]
-        } else {
-            &flags[..]
-        };
-        let limits = apply_size_flags(sizes, Limits::from_flags(&self.world.config().flags))?;
+        let limits = apply_size_flags(&flags, Limits::from_flags(&self.world.config().flags))?;
         self.world.set_limits(MEMBER_INDEX, limits);
-        if self.input_format >= InputFormat::V8 {
-            let values = AutoCompaction::FLAGS.map(|name| flag_value(&flags, name));
-            let compaction = AutoCompaction::from_flags(values)
-                .map_err(|error| fatal_log_line("discovery failed", &error.replace('"', "\\\"")))?;
-            self.world.set_auto_compaction(MEMBER_INDEX, compaction);
-        }
+        let values = AutoCompaction::FLAGS.map(|name| flag_value(&flags, name));
+        let compaction = AutoCompaction::from_flags(values)
+            .map_err(|error| fatal_log_line("discovery failed", &error.replace('"', "\\\"")))?;
+        self.world.set_auto_compaction(MEMBER_INDEX, compaction);
         for (path, kind) in spec.host_path_volumes() {
             self.prepare_host_path(path, kind);
         }
@@ -256,10 +248,6 @@ impl Scene {
         // Either flag alone makes etcd require a client certificate (`TLSInfo.ServerConfig`).
         let requires_client_cert = flag_value(flags, "client-cert-auth") == Some("true");
         let client_cas = match flag_value(flags, "trusted-ca-file") {
-            // Until script format 4, both flags were required.
-            file if self.input_format.is_legacy() && !(requires_client_cert && file.is_some()) => {
-                Vec::new()
-            }
             Some(path) => parse_ca_certificates(&read(path)?).map_err(|error| failed(&error))?,
             // This stands for the system's roots, which signed none of the node's certificates.
             None if requires_client_cert => vec![Certificate::default()],

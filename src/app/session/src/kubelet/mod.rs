@@ -258,10 +258,8 @@ impl Scene {
         let pods = std::mem::take(&mut kubelet.pods);
         for mut pod in pods {
             // A Pod's UID is a hash of its file's name and its parsed manifest (`applyDefaults`).
-            // Until script format 4, a changed comment replaced the Pod too.
-            let same = |(file, text, manifest): &&ManifestFile| {
-                let is_edited = self.input_format.is_legacy() && *text != pod.text;
-                *file == pod.file && *manifest == pod.manifest && !is_edited
+            let same = |(file, _, manifest): &&ManifestFile| {
+                *file == pod.file && *manifest == pod.manifest
             };
             if let Some((_, text, _)) = desired.iter().find(same) {
                 pod.text = text.clone();
@@ -430,22 +428,6 @@ impl Kubelet {
             }
         }
         self.invalid_manifests = invalid;
-        if scene.input_format.is_legacy() {
-            // Until script format 4, the running manifest won, or else the first.
-            let is_running = |(file, text, _): &ManifestFile| {
-                self.pods
-                    .iter()
-                    .any(|pod| pod.file == *file && pod.text == *text)
-            };
-            let (running, others): (Vec<ManifestFile>, Vec<ManifestFile>) =
-                parsed.into_iter().partition(is_running);
-            parsed = Vec::new();
-            for entry in running.into_iter().chain(others) {
-                if !parsed.iter().any(|earlier| earlier.2.name == entry.2.name) {
-                    parsed.push(entry);
-                }
-            }
-        }
         self.shadowed.clear();
         let mut chosen: Vec<ManifestFile> = Vec::new();
         for later in parsed {

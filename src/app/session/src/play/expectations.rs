@@ -48,11 +48,7 @@ impl Session {
     fn has_matching_fault(&self, pattern: &str) -> bool {
         let now = self.position();
         let mut faults = self.branches[self.current_branch].chronicle.faults.iter();
-        faults.any(|fault| {
-            fault.at <= now
-                && (matches_wildcard(&fault.what.to_string(), pattern)
-                    || matches_wildcard(&fault.what.legacy_text(), pattern))
-        })
+        faults.any(|fault| fault.at <= now && matches_wildcard(&fault.what.to_string(), pattern))
     }
 }
 

@@ -47,7 +47,6 @@ pub use player::{
     play_stage, time_to_next_poll, wait_until_met,
 };
 pub use preview::step_transcripts;
-pub(crate) use progress::is_lesson_cluster;
 pub use progress::{
     CUSTOM_LESSON_FILE, ExecutedCommand, LessonSource, POLL_INTERVAL, config, executed_commands,
     executed_commands_after, inputs_for_command, lease_for_step, open, open_custom, progress,

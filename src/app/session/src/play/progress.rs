@@ -15,7 +15,7 @@ use lesson::{
     matches_command, parse_head,
 };
 use sim::Config;
-use units::{Arrange, FileError, LeaseId, Micros, Release, StateHash};
+use units::{Arrange, FileError, LeaseId, Micros, StateHash};
 
 /// The name of the session file that stores the text of a custom (not built-in) lesson.
 pub const CUSTOM_LESSON_FILE: &str = "lesson.story";
@@ -54,22 +54,20 @@ pub enum LessonSource {
 ///
 /// # Errors
 /// Returns the invalid cluster setting.
-pub fn config(lesson: &Lesson) -> Result<sim::Settings, String> {
+pub fn config(lesson: &Lesson) -> Result<sim::Config, String> {
     let settings = &lesson.world;
     // Links to this lesson predate the use of the lesson name as the cluster token.
-    if let Some(cuts @ ("" | CUTS_STALL)) = settings.strip_prefix("article").map(str::trim) {
-        let config = sim::Settings::from(Config::tutorial_with_article_start_time());
-        return Ok(config.with_stalling_cuts(!cuts.is_empty()));
+    if let Some(cuts @ ("" | CUTS_STALL | lesson::CUTS_DROP)) =
+        settings.strip_prefix("article").map(str::trim)
+    {
+        return Ok(Config {
+            cuts_stall: cuts != lesson::CUTS_DROP,
+            ..Config::tutorial_with_article_start_time()
+        });
     }
-    let release = Release::default().name();
-    let mut config = script::parse_settings(&format!("release={release} {settings}"))?;
+    let mut config = script::parse_config(settings)?;
     lesson.name.clone_into(&mut config.token);
     Ok(config)
-}
-
-/// Whether a cluster with this configuration was created for a lesson.
-pub(crate) fn is_lesson_cluster(config: &Config) -> bool {
-    config.token == CUSTOM_LESSON_FILE || is_article_cluster(config) || is_in_course(&config.token)
 }
 
 fn is_article_cluster(config: &Config) -> bool {
@@ -83,7 +81,7 @@ fn is_article_cluster(config: &Config) -> bool {
 /// # Errors
 /// Fails if the lesson's snapshot cannot be loaded, or the session rejects a command.
 pub fn open(lesson: &Lesson) -> Result<Session, Refusal> {
-    let config = config(lesson).unwrap_or_else(|_| Config::tutorial().into());
+    let config = config(lesson).unwrap_or_else(|_| Config::tutorial());
     let mut session = create_session(lesson, config)?;
     session.record_lesson_edition(lesson.edition())?;
     run_setup(&mut session, &lesson.prelude)?;
@@ -91,9 +89,8 @@ pub fn open(lesson: &Lesson) -> Result<Session, Refusal> {
 }
 
 /// Creates a session with `config`, starting from the lesson's snapshot if it has one.
-fn create_session(lesson: &Lesson, config: sim::Settings) -> Result<Session, Refusal> {
-    let mut session =
-        create_cluster(lesson, config)?.with_format_of_new_inputs(lesson.input_format());
+fn create_session(lesson: &Lesson, config: sim::Config) -> Result<Session, Refusal> {
+    let mut session = create_cluster(lesson, config)?;
     for (name, source) in &lesson.own_programs {
         session.apply_input(Input::File {
             path: name.clone(),
@@ -103,16 +100,16 @@ fn create_session(lesson: &Lesson, config: sim::Settings) -> Result<Session, Ref
     Ok(session)
 }
 
-fn create_cluster(lesson: &Lesson, config: sim::Settings) -> Result<Session, Refusal> {
+fn create_cluster(lesson: &Lesson, config: sim::Config) -> Result<Session, Refusal> {
     let Some(database) = &lesson.database else {
-        return Ok(Session::ready_with_settings(config));
+        return Ok(Session::with_ready_cluster(config));
     };
     if database.bytes.is_empty() {
         let missing = FileError::NotFound;
         return Err(Refusal::File(database.file.clone(), missing));
     }
     let bytes = database.bytes.clone().into();
-    Session::from_snapshot_with_settings(config, &database.file, bytes)
+    Session::from_snapshot(config, &database.file, bytes)
 }
 
 /// Creates a session for a custom lesson and runs its prelude. The session stores the lesson's
@@ -121,7 +118,7 @@ fn create_cluster(lesson: &Lesson, config: sim::Settings) -> Result<Session, Ref
 /// # Errors
 /// Fails like `crate::play::open`, or if the text is too long.
 pub fn open_custom(lesson: &Lesson, text: &str) -> Result<Session, Refusal> {
-    let mut config = config(lesson).unwrap_or_else(|_| Config::tutorial().into());
+    let mut config = config(lesson).unwrap_or_else(|_| Config::tutorial());
     CUSTOM_LESSON_FILE.clone_into(&mut config.token);
     let mut session = create_session(lesson, config)?;
     session.apply_input(Input::File {

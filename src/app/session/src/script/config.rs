@@ -4,17 +4,16 @@
 use super::token;
 use etcd::AutoCompaction;
 use lesson::{CUTS_DROP, CUTS_STALL};
-use sim::{Config, Delay, Delays, MACHINES_MAX, MEMBERS_MAX, MemberConfig, Settings, paper};
+use sim::{Config, Delay, Delays, MACHINES_MAX, MEMBERS_MAX, MemberConfig, paper};
 use units::{Micros, Release, Term, excerpt, sentences};
-
-/// The header token that marks a version 1 script as recorded with shell scripting support.
-pub(super) const BASH_SETTING: &str = "shell=bash";
 
 /// A mutable reference to one cluster setting, tagged with the setting's type.
 enum Setting<'a> {
     Number(&'a mut u64),
     Size(&'a mut usize),
-    Time(&'a mut Micros),
+    Duration(&'a mut Micros),
+    /// A time since the Unix epoch. Without a unit, it is in microseconds.
+    Timestamp(&'a mut Micros),
     Flag(&'a mut bool),
     /// The Raft variant: `true` for Raft as described in the paper, `false` for etcd's
     /// implementation.
@@ -24,7 +23,7 @@ enum Setting<'a> {
     Release(&'a mut Release),
 }
 
-/// Returns each setting with its name in scripts, except for the members, token and logs. The
+/// Returns each setting with its name in scripts, except for the members, token, logs, cuts and automatic compaction. The
 /// exhaustive patterns make a new setting fail to compile until it is listed here.
 fn named_settings_mut(config: &mut Config) -> Vec<(&'static str, Setting<'_>)> {
     let Config {
@@ -37,6 +36,8 @@ fn named_settings_mut(config: &mut Config) -> Vec<(&'static str, Setting<'_>)> {
         unix,
         redis,
         kubeadm,
+        auto_compaction: _,
+        cuts_stall: _,
     } = config;
     let etcd::Flags {
         release,
@@ -65,11 +66,11 @@ fn named_settings_mut(config: &mut Config) -> Vec<(&'static str, Setting<'_>)> {
     let mut slots = vec![
         ("release", Setting::Release(release)),
         ("seed", Setting::Number(seed)),
-        ("unix", Setting::Time(unix)),
+        ("unix", Setting::Timestamp(unix)),
         ("redis", Setting::Flag(redis)),
         ("kubeadm", Setting::Flag(kubeadm)),
-        ("heartbeat", Setting::Time(heartbeat)),
-        ("election", Setting::Time(election)),
+        ("heartbeat", Setting::Duration(heartbeat)),
+        ("election", Setting::Duration(election)),
         ("snapshot-count", Setting::Number(snapshot_count)),
         ("kept", Setting::Number(catch_up_entries)),
         ("raft", Setting::Raft(paper)),
@@ -78,9 +79,9 @@ fn named_settings_mut(config: &mut Config) -> Vec<(&'static str, Setting<'_>)> {
         ("tick-advance", Setting::Flag(tick_advance)),
         ("request-bytes", Setting::Size(request_bytes_max)),
         ("max-txn-ops", Setting::Size(max_txn_ops)),
-        ("auth-token-ttl", Setting::Time(auth_token_ttl)),
+        ("auth-token-ttl", Setting::Duration(auth_token_ttl)),
         ("quota-bytes", Setting::Number(quota_bytes)),
-        ("watch-progress", Setting::Time(watch_progress)),
+        ("watch-progress", Setting::Duration(watch_progress)),
     ];
     slots.extend(delay_settings(delays));
     slots.extend([
@@ -108,7 +109,7 @@ fn delay_settings(delays: &mut Delays) -> [(&'static str, Setting<'_>); 4] {
         ("link", Setting::Delay(peer_link)),
         ("client-link", Setting::Delay(client_link)),
         ("sync", Setting::Delay(wal_sync)),
-        ("apply", Setting::Time(apply_entry)),
+        ("apply", Setting::Duration(apply_entry)),
     ]
 }
 
@@ -162,15 +163,19 @@ impl Setting<'_> {
         match self {
             Self::Number(number) => number.to_string(),
             Self::Size(count) => count.to_string(),
-            Self::Time(time) => time.0.to_string(),
+            Self::Duration(time) => format_duration(**time),
+            Self::Timestamp(time) => time.0.to_string(),
             Self::Flag(yes) => yes.to_string(),
             Self::Raft(true) => "paper".to_owned(),
             Self::Raft(false) => "etcd".to_owned(),
             Self::Reads(raft::ReadOnly::Safe) => "safe".to_owned(),
             Self::Reads(raft::ReadOnly::LeaseBased) => "lease".to_owned(),
-            Self::Release(Release::Unnamed) => String::new(),
             Self::Release(release) => release.name().to_owned(),
-            Self::Delay(delay) => format!("{}+{}", delay.base.0, delay.spread.0),
+            Self::Delay(delay) => format!(
+                "{}+{}",
+                format_duration(delay.base),
+                format_duration(delay.spread)
+            ),
         }
     }
 
@@ -178,7 +183,14 @@ impl Setting<'_> {
         match self {
             Self::Number(number) => *number = text.parse().ok()?,
             Self::Size(count) => *count = text.parse().ok()?,
-            Self::Time(time) => *time = parse_time(text)?,
+            Self::Duration(time) => *time = parse_duration(text)?,
+            Self::Timestamp(time) => {
+                *time = text
+                    .parse()
+                    .ok()
+                    .map(Micros)
+                    .or_else(|| parse_duration(text))?
+            }
             Self::Flag(yes) => *yes = text.parse().ok()?,
             Self::Raft(paper) => {
                 *paper = match text {
@@ -194,40 +206,44 @@ impl Setting<'_> {
                     _ => return None,
                 }
             }
-            Self::Release(release) if text == LEGACY_RELEASE => *release = Release::Unnamed,
             Self::Release(release) => *release = Release::from_name(text)?,
             Self::Delay(delay) => {
                 let (base, spread) = text.split_once('+')?;
-                (delay.base, delay.spread) = (parse_time(base)?, parse_time(spread)?);
+                (delay.base, delay.spread) = (parse_duration(base)?, parse_duration(spread)?);
             }
         }
         Some(())
     }
 }
 
-/// Parses a whole number with a unit, such as `100ms`. Without a unit, it is in microseconds.
-fn parse_time(text: &str) -> Option<Micros> {
-    let (number, unit) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
-    let micros = match unit {
-        "" | "us" => 1,
-        "ms" => 1_000,
-        "s" => 1_000_000,
-        "m" => 60_000_000,
-        "h" => 3_600_000_000,
-        _ => return None,
-    };
-    number.parse::<u64>().ok()?.checked_mul(micros).map(Micros)
+/// The units of a duration, largest first, with their lengths in microseconds.
+const UNITS: [(&str, u64); 5] = [
+    ("h", 3_600_000_000),
+    ("m", 60_000_000),
+    ("s", 1_000_000),
+    ("ms", 1_000),
+    ("us", 1),
+];
+
+/// Parses a whole number with a unit, such as `100ms`. Only `0` needs no unit.
+fn parse_duration(text: &str) -> Option<Micros> {
+    if text == "0" {
+        return Some(Micros::ZERO);
+    }
+    let (number, unit) = text.split_at(text.find(char::is_alphabetic)?);
+    let (_, micros) = UNITS.iter().find(|(name, _)| *name == unit)?;
+    number.parse::<u64>().ok()?.checked_mul(*micros).map(Micros)
 }
 
-/// The name, since version 8, of the release that a header without `release` stands for.
-pub(super) const LEGACY_RELEASE: &str = "legacy";
-
-/// Returns the settings that an empty header stands for: the tutorial cluster without an explicit
-/// etcd release.
-pub(super) fn default_config() -> Config {
-    let mut config = Config::tutorial();
-    config.flags.release = Release::Unnamed;
-    config
+/// Formats a duration in the largest unit that leaves no fraction.
+fn format_duration(Micros(time): Micros) -> String {
+    let unit = UNITS
+        .iter()
+        .find(|(_, micros)| time >= *micros && time.is_multiple_of(*micros));
+    unit.map_or_else(
+        || "0".to_owned(),
+        |(name, micros)| format!("{}{name}", time / micros),
+    )
 }
 
 /// Returns the name that scripts use for each possible member index. This is the member's own name
@@ -255,16 +271,10 @@ pub(super) fn script_member_names(members: &[MemberConfig]) -> Vec<String> {
     names
 }
 
-/// Formats the settings that differ from the defaults as `name=value` tokens. With `verbose`, the
-/// seed and the member count are included even if they have their default values.
+/// Formats the settings that differ from the defaults as `name=value` tokens. The release is always
+/// included, because its default changes over time. With `verbose`, so are the seed and the member count.
 pub fn format_config(config: &Config, verbose: bool) -> String {
-    format_settings(&config.clone().into(), verbose)
-}
-
-/// Like [`format_config`], but for all settings.
-pub fn format_settings(settings: &Settings, verbose: bool) -> String {
-    let config = &settings.config;
-    let (mut actual, mut defaults) = (config.clone(), default_config());
+    let (mut actual, mut defaults) = (config.clone(), Config::tutorial());
     let members = format_members(config, &defaults, verbose);
     let mut tokens = Vec::new();
     for ((name, actual), (_, default_value)) in named_settings_mut(&mut actual)
@@ -272,17 +282,29 @@ pub fn format_settings(settings: &Settings, verbose: bool) -> String {
         .zip(named_settings_mut(&mut defaults))
     {
         let text = actual.format_value();
-        if text != default_value.format_value() || (verbose && *name == "seed") {
+        if text != default_value.format_value()
+            || *name == "release"
+            || (verbose && *name == "seed")
+        {
             tokens.push(format!("{name}={text}"));
         }
     }
     for (name, value) in AutoCompaction::FLAGS
         .iter()
-        .zip(settings.auto_compaction.to_flags())
+        .zip(config.auto_compaction.to_flags())
     {
         tokens.extend(value.map(|value| format!("{name}={value}")));
     }
-    tokens.extend(settings.cuts_stall.then(|| CUTS_STALL.to_owned()));
+    if config.cuts_stall != stalls_by_default(config) {
+        tokens.push(
+            if config.cuts_stall {
+                CUTS_STALL
+            } else {
+                CUTS_DROP
+            }
+            .to_owned(),
+        );
+    }
     if config.token != defaults.token {
         tokens.push(token::quote_if_needed(
             format!("token={}", config.token).as_bytes(),
@@ -340,21 +362,9 @@ fn default_members(count: u64) -> Vec<MemberConfig> {
         .collect()
 }
 
-/// Like [`parse_settings`], but for the settings that a [`Config`] can hold.
-///
-/// # Errors
-/// Also fails if the text has another setting.
-pub fn parse_config(text: &str) -> Result<Config, String> {
-    let settings = parse_settings(text)?;
-    if settings.auto_compaction != AutoCompaction::Off {
-        return Err("a Config cannot hold automatic compaction: use parse_settings".to_owned());
-    }
-    if settings.cuts_stall {
-        return Err(format!(
-            "a Config cannot hold {CUTS_STALL}: use parse_settings"
-        ));
-    }
-    Ok(settings.config)
+/// Cuts stall, as they do over TCP, unless the cluster follows the model of the Raft paper.
+const fn stalls_by_default(config: &Config) -> bool {
+    !config.flags.paper
 }
 
 /// The settings whose meaning depends on other tokens.
@@ -377,46 +387,19 @@ impl Deferred {
 ///
 /// # Errors
 /// Returns a message if a token is invalid or if the settings contradict each other.
-pub fn parse_settings(text: &str) -> Result<Settings, String> {
-    parse_with_default_cuts(text, |_| false)
-}
-
-/// Like [`parse_settings`], but with the defaults of a new cluster instead of those of an old script:
-/// the current etcd release, and cuts that stall unless the cluster follows the Raft paper.
-///
-/// # Errors
-/// Returns a message if a token is invalid or if the settings contradict each other.
-pub fn parse_new_settings(text: &str) -> Result<Settings, String> {
-    let text = format!("release={} {text}", Release::default().name());
-    parse_with_default_cuts(&text, |config| !config.flags.paper)
-}
-
-/// Like [`format_settings`], but for [`parse_new_settings`]. It omits the cuts if they are the default.
-pub fn format_new_settings(settings: &Settings) -> String {
-    let is_default = settings.cuts_stall != settings.flags.paper;
-    let shown = settings
-        .clone()
-        .with_stalling_cuts(settings.cuts_stall && !is_default);
-    let text = format_settings(&shown, false);
-    match is_default || settings.cuts_stall {
-        true => text,
-        false => format!("{text} {CUTS_DROP}").trim_start().to_owned(),
-    }
-}
-
-fn parse_with_default_cuts(text: &str, stalls: fn(&Config) -> bool) -> Result<Settings, String> {
-    let (mut config, mut deferred) = (default_config(), Deferred::default());
+pub fn parse_config(text: &str) -> Result<Config, String> {
+    let (mut config, mut deferred) = (Config::tutorial(), Deferred::default());
     let mut rest = text;
     while let Some((setting, after)) = token::next_token(rest) {
         rest = after;
         let setting = String::from_utf8_lossy(&setting);
         parse_setting(&mut config, &mut deferred, &setting)
-            .ok_or_else(|| format!("{} is not a valid cluster setting", excerpt(&setting)))?;
+            .ok_or_else(|| problem_of_invalid(&setting).to_string())?;
     }
     if !rest.trim().is_empty() {
         return Err(format!("invalid quoting in {}", excerpt(rest.trim())));
     }
-    let auto_compaction = deferred.auto_compaction()?;
+    config.auto_compaction = deferred.auto_compaction()?;
     let custom_members = deferred.members;
     let too_many_logs = config.logs.len() > config.members.len().max(custom_members.len());
     if too_many_logs || !(config.logs.is_empty() || config.flags.paper) {
@@ -425,7 +408,7 @@ fn parse_with_default_cuts(text: &str, stalls: fn(&Config) -> bool) -> Result<Se
     if config.kubeadm {
         // A control plane node has exactly one member, whose name and URLs come from its manifest.
         let own = vec![Config::control_plane_member()];
-        let differs = !custom_members.is_empty() || config.members != default_config().members;
+        let differs = !custom_members.is_empty() || config.members != Config::tutorial().members;
         if differs {
             return Err("members= cannot be combined with kubeadm=true".to_owned());
         }
@@ -433,10 +416,10 @@ fn parse_with_default_cuts(text: &str, stalls: fn(&Config) -> bool) -> Result<Se
     } else if !custom_members.is_empty() {
         config.members = custom_members;
     }
-    let cuts_stall = deferred.cuts_stall.unwrap_or_else(|| stalls(&config));
-    Ok(config
-        .with_auto_compaction(auto_compaction)
-        .with_stalling_cuts(cuts_stall))
+    config.cuts_stall = deferred
+        .cuts_stall
+        .unwrap_or_else(|| stalls_by_default(&config));
+    Ok(config)
 }
 
 sentences! {
@@ -452,24 +435,46 @@ sentences! {
         "{setting} cannot be combined with {other}",
         "{setting} 不能与 {other} 同时使用";
     Logs "logs= requires raft=paper and at most one log per member", "logs= 需要 raft=paper，而且每个成员最多一份日志";
-    /// Only a warning, which [`usable_settings`] does not return.
-    Microseconds(setting: String, meant: String)
-        "{setting} has no unit, so it is in microseconds: you may mean {meant}",
-        "{setting} 没有单位，所以按微秒计算：你想写的可能是 {meant}";
+    MissingUnit(setting: String, example: String)
+        "{setting} needs a unit (us, ms, s, m or h), as in {example}",
+        "{setting} 需要单位（us、ms、s、m 或 h），例如 {example}";
+}
+
+/// Tells a duration without a unit from any other invalid setting.
+fn problem_of_invalid(setting: &str) -> SettingProblem {
+    let (name, value) = setting.split_once('=').unwrap_or((setting, ""));
+    // etcd's flag for the token's lifetime is in seconds, and its other bare numbers are milliseconds.
+    let unit = if matches!(name, "auth-token-ttl" | "watch-progress") {
+        "s"
+    } else {
+        "ms"
+    };
+    let with_unit = |time: &str| match time.parse::<u64>() {
+        Ok(_) => format!("{time}{unit}"),
+        Err(_) => time.to_owned(),
+    };
+    let example = format!(
+        "{name}={}",
+        Vec::from_iter(value.split('+').map(with_unit)).join("+")
+    );
+    match parse_setting(&mut Config::tutorial(), &mut Deferred::default(), &example) {
+        Some(()) => SettingProblem::MissingUnit(excerpt(setting), excerpt(&example)),
+        None => SettingProblem::Invalid(excerpt(setting)),
+    }
 }
 
 /// Returns the settings of `text` that can be used together, and the problem with each of the others.
-/// [`parse_settings`] accepts the result. A member count that is out of range stays, and gives the
+/// [`parse_config`] accepts the result. A member count that is out of range stays, and gives the
 /// nearest one.
 pub fn usable_settings(mut text: &str) -> (String, Vec<SettingProblem>) {
-    let (mut config, mut deferred) = (default_config(), Deferred::default());
+    let (mut config, mut deferred) = (Config::tutorial(), Deferred::default());
     let (mut usable, mut problems) = (Vec::new(), Vec::new());
     while let Some((setting, after)) = token::next_token(text) {
         text = after;
         let setting = String::from_utf8_lossy(&setting).into_owned();
         match parse_setting(&mut config, &mut deferred, &setting) {
             Some(()) => usable.push(setting),
-            None => problems.push(SettingProblem::Invalid(excerpt(&setting))),
+            None => problems.push(problem_of_invalid(&setting)),
         }
     }
     if !text.trim().is_empty() {
@@ -506,29 +511,16 @@ pub fn usable_settings(mut text: &str) -> (String, Vec<SettingProblem>) {
         quoted.collect::<Vec<_>>().join(" ")
     };
     // Only the logs can still contradict the other settings.
-    if parse_settings(&join(&usable)).is_err() {
+    if parse_config(&join(&usable)).is_err() {
         usable.retain(|setting| !setting.starts_with("logs="));
         problems.push(SettingProblem::Logs);
     }
     (join(&usable), problems)
 }
 
-/// Returns whether the header text contains the [`BASH_SETTING`] token.
-pub(super) fn has_bash_setting(mut text: &str) -> bool {
-    while let Some((setting, after)) = token::next_token(text) {
-        if setting == BASH_SETTING.as_bytes() {
-            return true;
-        }
-        text = after;
-    }
-    false
-}
-
 fn parse_setting(config: &mut Config, deferred: &mut Deferred, setting: &str) -> Option<()> {
     let (name, value) = setting.split_once('=')?;
     match name {
-        // This token selects the shell dialect and does not affect the cluster settings.
-        "shell" => return (setting == BASH_SETTING).then_some(()),
         "members" => {
             let count: u64 = value.parse().ok()?;
             config.members = default_members(count.clamp(1, MEMBERS_MAX.into()));

@@ -2,17 +2,15 @@
 
 use bytes::Bytes;
 
-use super::{Dialect, Fork, Playhead, RecordedHash, ScriptError, ScriptTime, read};
-use crate::{Borrowed, Input, commands, inputs::format::initial_format, time};
-use ::shell::grammar::is_incomplete_script;
-use sim::Settings;
-use units::{InputFormat, Micros};
+use super::{Fork, Playhead, RecordedHash, ScriptError, ScriptTime, read};
+use crate::{Borrowed, Input, time};
+use sim::Config;
+use units::Micros;
 
 /// A recorded session, with everything that is needed to replay it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Script {
-    pub settings: Settings,
-    pub dialect: Dialect,
+    pub config: Config,
     /// Each branch except the first forks from an earlier one.
     pub branches: Vec<ScriptBranch>,
     /// The position of the playhead. `None` means the end of the last branch.
@@ -40,22 +38,16 @@ pub struct ScriptBranch {
 pub struct ScriptInput {
     pub place: ScriptTime,
     pub input: Input,
-    /// The script version whose behavior the input has.
-    pub format: InputFormat,
 }
 
 impl Script {
-    /// Creates a script with one branch, whose inputs get the behavior that new ones would.
-    pub fn new(settings: Settings, inputs: Vec<(ScriptTime, Input)>, end: ScriptTime) -> Self {
-        let format = initial_format(&settings);
-        let inputs = inputs.into_iter().map(|(place, input)| ScriptInput {
-            place,
-            input,
-            format,
-        });
+    /// Creates a script with one branch.
+    pub fn new(config: Config, inputs: Vec<(ScriptTime, Input)>, end: ScriptTime) -> Self {
+        let inputs = inputs
+            .into_iter()
+            .map(|(place, input)| ScriptInput { place, input });
         Self {
-            settings,
-            dialect: Dialect::Today,
+            config,
             branches: vec![ScriptBranch {
                 name: time::MAIN_BRANCH.to_owned(),
                 fork: None,
@@ -95,12 +87,6 @@ impl Script {
             .iter_mut()
             .flat_map(|branch| &mut branch.inputs);
         recorded.map(|recorded| &mut recorded.input)
-    }
-
-    /// Returns the newest script version among the inputs, or `None` if there are no inputs.
-    pub fn newest_input_format(&self) -> Option<InputFormat> {
-        let recorded = self.branches.iter().flat_map(|branch| &branch.inputs);
-        recorded.map(|recorded| recorded.format).max()
     }
 
     /// Returns the files that the script references by size and digest instead of containing them.
@@ -157,26 +143,4 @@ impl Script {
         let position = self.playhead.and_then(|playhead| playhead.at);
         position.map_or(end, |position| position.place.time)
     }
-
-    /// Returns whether the current shell might interpret any command line differently from the
-    /// shell of version 1.
-    pub(super) fn has_dialect_dependent_lines(&self) -> bool {
-        self.inputs().any(
-            |input| matches!(input, Input::Submit { line, .. } if !is_same_in_all_dialects(line)),
-        )
-    }
-}
-
-/// Returns whether a command line is simple enough to behave the same in every shell dialect.
-fn is_same_in_all_dialects(line: &str) -> bool {
-    let first = commands::strip_prompt(line).split_whitespace().next();
-    let first = first.unwrap_or_default();
-    let known = [
-        "", "etcdctl", "etcdutl", "sim", "goreman", "help", "clear", "export",
-    ];
-    let known = known.contains(&first)
-        || first.starts_with('#')
-        || ctl::command_names().any(|command| command == first);
-    let special_chars = ['$', '{', '(', '`', '*', '?', '[', '&', '|', ';', '~', '\n'];
-    known && !line.contains(special_chars) && !is_incomplete_script(line)
 }

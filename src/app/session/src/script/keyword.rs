@@ -46,8 +46,6 @@ words! {
         At "at",
         Select "select",
         Hash "hash",
-        /// Declares the script version in which the following inputs were recorded.
-        InputFormat "input-format",
     }
 }
 

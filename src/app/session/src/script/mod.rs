@@ -5,7 +5,7 @@
 //! text is stored or transferred. Parsing a written script yields exactly the same [`Script`].
 //!
 //! ```text
-//! etcdscope 9 release=3.7 members=3       the version, and settings that differ from the default
+//! etcdscope 10 release=3.7 members=3      the version, and settings that differ from the default
 //! # a comment
 //! 5.000s $ etcdctl put hello world        a command typed into shell 1
 //! 5.350s "shell 2" $ watch hello          switches to another shell, for later lines too
@@ -31,34 +31,14 @@
 //! * `endpoint 127.0.0.1:22379`: the shell's default endpoint. `endpoint all` follows the members.
 //! * `run`: a command that is already split into arguments.
 //! * `select TEXT`: the selection in the web app.
-//! * `hash 0123456789abcdef 0123`: the state hash at the playhead and the engine's edition, which
-//!   let a replay check that it reached the same state.
+//! * `hash 0123456789abcdef 0.2.0`: the state hash at the playhead and the release that computed it,
+//!   which let a replay check that it reached the same state.
 //!
 //! A line without a time has the time of the previous line. A time without an event count means
 //! that all events due by then have been processed, or that none have been if no time has passed
 //! since the previous line.
 //!
-//! Inputs from earlier versions are replayed with the behavior of their time. When such a session
-//! is continued, its script has the current version, and lines such as `input-format 5` say which
-//! behavior the inputs below them get. Search for `InputFormat` and `legacy` to find the differences.
-//!
-//! In version 5, a missing program exits with 127 instead of canceling its line, an added member
-//! starts only with an empty data directory and the right flags, the kubelet handles manifests like
-//! the real one, and requiring a leader applies to every call instead of only to watches.
-//!
-//! In version 6, a command that reaches a limit of the simulator ends its line instead of going on
-//! with a wrong result, and `watch -n` sets the interval.
-//!
-//! In version 7, a Go program's foreign addresses lead to the members, more of etcd's packages can be
-//! imported, and `etcd --version` succeeds.
-//!
-//! In version 8, the header can turn on automatic compaction, and so can the flags of `etcd` and of
-//! its manifest. `etcd` starts from a restored data directory, and Go's mutexes are fair. A shell
-//! can be copied, and can use all members.
-//!
-//! In version 9, the header can make cut links stall. Clients choose and change members as real ones
-//! do, and members handle forwarded lease requests and full or slow disks as etcd does. A removed
-//! member stays removed when a lagging member applies its earlier `member add`.
+//! This module knows only the current version. [`crate::stored::script`] upgrades the earlier ones.
 
 mod config;
 mod contents;
@@ -69,21 +49,15 @@ mod play;
 mod read;
 mod save;
 mod token;
-mod unitless_times;
-mod version1;
 mod write;
 
-pub use config::{
-    SettingProblem, format_config, format_new_settings, format_settings, parse_config,
-    parse_new_settings, parse_settings, usable_settings,
-};
+pub use config::{SettingProblem, format_config, parse_config, usable_settings};
 pub use contents::{Script, ScriptBranch, ScriptInput};
 pub use keyword::InputKeyword;
 pub use keyword::{Directive, ExternalCallKeyword, SignalName};
 pub(crate) use limits::{check_size, max_written_len};
 pub use play::Playback;
 pub(crate) use save::Record;
-pub use unitless_times::unitless_time_warnings;
 pub use write::Style;
 
 use std::fmt;
@@ -91,58 +65,11 @@ use std::fmt;
 use crate::{Refusal, time};
 use units::Micros;
 
-/// The current version of the script format. Scripts are written with an earlier version only if
-/// all of the session's inputs were read from such a script.
-pub const VERSION: u64 = 9;
+/// The current version of the script format.
+pub const VERSION: u64 = 10;
 
 /// The size of the largest script that the app opens and that the server returns, in bytes.
 pub const MAX_FILE_BYTES: usize = 128 << 20;
-
-/// The script format version that added requests from real programs connected to the simulator.
-/// Inputs from this version or earlier are replayed with their old behavior.
-const EXTERNAL_CLIENT_VERSION: u64 = 4;
-
-/// The script version that added the `borrow` keyword, for files that a script references but does
-/// not contain.
-const BORROW_VERSION: u64 = 3;
-
-/// The first script version whose command lines are parsed by the current bash-like shell. Version
-/// 1 parsed them differently.
-const BASH_VERSION: u64 = 2;
-
-/// The shell syntax that was supported when a session was recorded.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Dialect {
-    /// Version 1 without shell scripting: only simple command lines.
-    Lines,
-    /// Version 1 with shell scripting, but with fewer programs and builtins than the current shell.
-    Scripts,
-    #[default]
-    Today,
-}
-
-/// A checksum that identifies the version of the simulator's behavior. It changes whenever the
-/// recorded test sessions end with different state hashes. A script must replay identically under
-/// the same checksum, but may differ under another because of bug fixes.
-pub const EDITION: u16 = crc16(include_bytes!("../../../../../tests/scripts/editions.txt"));
-
-/// Computes the CRC-16 of a text. Carriage returns are skipped, so the result does not depend on
-/// line endings.
-const fn crc16(text: &[u8]) -> u16 {
-    let (mut crc, mut index) = (u16::MAX, 0);
-    while index < text.len() {
-        if text[index] != b'\r' {
-            crc ^= (text[index] as u16) << 8;
-            let mut bit = 0;
-            while bit < 8 {
-                crc = (crc << 1) ^ (0x1021 * (crc >> 15));
-                bit += 1;
-            }
-        }
-        index += 1;
-    }
-    crc
-}
 
 /// The maximum number of inputs in a script, across all its branches.
 pub const INPUTS_MAX: usize = time::INPUTS_MAX;
@@ -151,14 +78,13 @@ pub const INPUTS_MAX: usize = time::INPUTS_MAX;
 /// integer range.
 pub const TIME_MAX: Micros = Micros::from_secs(1_000 * 365 * 86_400);
 
-/// A state hash, together with the engine edition that computed it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// A state hash, together with the release that computed it.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordedHash {
     /// The value of [`crate::Session::hash`].
     pub state: u64,
-    /// The [`EDITION`] of the engine that computed the hash, or `None` if the script does not
-    /// specify it.
-    pub edition: Option<u16>,
+    /// The [`crate::provenance::RELEASE`] that computed the hash. No other release can check it.
+    pub release: String,
 }
 
 /// The point at which a branch forks from its parent.

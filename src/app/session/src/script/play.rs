@@ -1,20 +1,19 @@
 //! Replays a script incrementally into a new session.
 
 use super::{
-    BranchPosition, EDITION, Fork, Playhead, Script, ScriptBranch, ScriptError, ScriptErrorKind,
+    BranchPosition, Fork, Playhead, Script, ScriptBranch, ScriptError, ScriptErrorKind,
     ScriptInput, ScriptTime,
     read::{self, ParsedScript},
     save::last_input_stamp,
-    version1,
 };
 use crate::{
-    Input, Navigation, Position, Refusal, Seek, Session, Stamp,
+    Navigation, Position, Refusal, Seek, Session, Stamp,
     scene::Scene,
     time::{Replay, Stop},
 };
 use bytes::Bytes;
 use sim::Happened;
-use units::{Micros, Release};
+use units::Micros;
 
 /// A replay of a script in progress. The caller decides how many events to process at a time.
 #[derive(Debug)]
@@ -23,6 +22,7 @@ pub struct Playback {
     script: Script,
     line_numbers: Vec<Vec<usize>>,
     unfinished_at: Option<usize>,
+    is_upgraded: bool,
     /// The index of the branch that is being replayed.
     branch: usize,
     next_input: usize,
@@ -69,6 +69,7 @@ impl Playback {
         let mut playback = Self::from_parsed(ParsedScript {
             line_numbers: vec![Vec::new(); script.branches.len()],
             unfinished_at: None,
+            is_upgraded: false,
             script,
         });
         while playback.play_next_events(u64::MAX) == Ok(false) {}
@@ -80,13 +81,15 @@ impl Playback {
             script,
             line_numbers,
             unfinished_at,
+            is_upgraded,
         }: ParsedScript,
     ) -> Self {
         Self {
-            session: Session::with_settings(script.settings.clone()),
+            session: Session::new(script.config.clone()),
             script,
             line_numbers,
             unfinished_at,
+            is_upgraded,
             branch: 0,
             next_input: 0,
             previous_stamp: Stamp::default(),
@@ -223,21 +226,18 @@ impl Playback {
     }
 
     /// Returns whether the replayed state differs from the hash in the script, which means that the
-    /// script was edited. The hash is ignored if it came from a simulator version with different
-    /// behavior (another `EDITION`).
+    /// script was edited. Only the release that computed the hash can tell.
     pub fn has_hash_mismatch(&self) -> bool {
-        let state = self.session.hash();
-        let recorded = self
-            .script
-            .hash
-            .filter(|hash| hash.edition == Some(EDITION));
-        recorded.is_some_and(|hash| hash.state != state)
+        let recorded = self.script.hash.as_ref();
+        recorded.is_some_and(|hash| {
+            hash.release == crate::provenance::RELEASE && hash.state != self.session.hash()
+        })
     }
 
-    /// Returns whether the script names no etcd release, and was not saved by the app. It then gets 3.5
-    /// with some of the simulator's early bugs, which only old sessions want.
-    pub fn lacks_release(&self) -> bool {
-        self.script.settings.config.flags.release == Release::Unnamed && self.script.hash.is_none()
+    /// Whether another release recorded the script, so that it may play differently now.
+    pub fn is_from_earlier_release(&self) -> bool {
+        let hash = self.script.hash.as_ref();
+        self.is_upgraded || hash.is_some_and(|hash| hash.release != crate::provenance::RELEASE)
     }
 
     /// Returns the number of the script's last line if its last branch has no `end` line. The app always
@@ -278,21 +278,12 @@ impl Replay for Playback {
         let next = self.script.branches[self.branch]
             .inputs
             .get(self.next_input);
-        let Some(ScriptInput {
-            mut input, format, ..
-        }) = next.cloned()
-        else {
+        let Some(ScriptInput { input, .. }) = next.cloned() else {
             return false;
         };
-        if let Input::Submit { shell, line } = &mut input
-            && let Some(shell) = self.session.scene.shell(shell)
-            && let Some(new) = version1::translate_line(line, self.script.dialect, shell)
-        {
-            *line = new;
-        }
         self.previous_stamp = self.session.scene.stamp();
         self.next_input += 1;
-        self.refusal = self.session.apply_input_in_format(input, format).err();
+        self.refusal = self.session.apply_recorded_input(input).err();
         self.refusal.is_none()
     }
 }

@@ -5,20 +5,18 @@ use std::str::FromStr;
 use bytes::Bytes;
 
 use super::{
-    BASH_VERSION, BranchPosition, Dialect, Directive, Fork, INPUTS_MAX, InputKeyword, Playhead,
-    RecordedHash, Script, ScriptBranch, ScriptError, ScriptErrorKind, ScriptInput, ScriptTime,
-    TIME_MAX, VERSION,
+    BranchPosition, Directive, Fork, INPUTS_MAX, InputKeyword, Playhead, RecordedHash, Script,
+    ScriptBranch, ScriptError, ScriptErrorKind, ScriptInput, ScriptTime, TIME_MAX, VERSION,
     config::{self},
     keyword::COPY_KEYWORD,
     keyword::{ExternalCallKeyword, SignalName},
     token::{ABSENT_TOKEN, is_reserved, next_token, starts_with_quote},
 };
 use crate::{
-    Borrowed, Command, ExternalAction, ExternalCall, FIRST_SHELL, Input, Refusal, commands,
+    Borrowed, Command, ExternalAction, ExternalCall, FIRST_SHELL, Input, Refusal, commands, stored,
     time::{BRANCHES_MAX, MAIN_BRANCH},
 };
-use etcd::AutoCompaction;
-use units::{InputFormat, Micros, Release};
+use units::Micros;
 
 /// A parsed script and its source line numbers. For each branch, `line_numbers` holds the line
 /// of the branch's declaration followed by the line of each input.
@@ -27,6 +25,8 @@ pub(super) struct ParsedScript {
     pub(super) line_numbers: Vec<Vec<usize>>,
     /// The number of the last line, unless the last branch has its `end` line.
     pub(super) unfinished_at: Option<usize>,
+    /// Whether the text had an earlier version of the format.
+    pub(super) is_upgraded: bool,
 }
 
 struct ScriptParser {
@@ -41,8 +41,6 @@ struct ScriptParser {
     input_count: usize,
     /// Whether the current branch has an `end` line after its last input.
     has_ended: bool,
-    /// The format of the next input.
-    format: InputFormat,
 }
 
 type ScriptResult<T> = Result<T, ScriptErrorKind>;
@@ -54,10 +52,11 @@ fn syntax_error<T>(message: &str) -> ScriptResult<T> {
 /// Parses a script up to its first invalid line. Returns the part that was parsed, and the error if
 /// there was one.
 pub(super) fn parse_script(text: &str) -> (ParsedScript, Option<ScriptError>) {
+    let upgraded = stored::script::upgrade(text);
+    let text = upgraded.as_deref().unwrap_or(text);
     let mut parser = ScriptParser {
         script: Script {
-            settings: config::default_config().into(),
-            dialect: Dialect::Lines,
+            config: sim::Config::tutorial(),
             branches: vec![empty_branch(MAIN_BRANCH.to_owned(), None)],
             playhead: None,
             selection: String::new(),
@@ -71,20 +70,17 @@ pub(super) fn parse_script(text: &str) -> (ParsedScript, Option<ScriptError>) {
         can_continue: false,
         input_count: 0,
         has_ended: false,
-        format: InputFormat::V4,
     };
     parser.update_member_names();
     let result = text
         .split('\n')
         .try_for_each(|line| parser.parse_line(line));
     let line = parser.line_number;
-    if !parser.script.has_dialect_dependent_lines() {
-        parser.script.dialect = Dialect::Today;
-    }
     let parsed = ParsedScript {
         script: parser.script,
         line_numbers: parser.line_numbers,
         unfinished_at: (!parser.has_ended).then(|| text.trim_end().lines().count()),
+        is_upgraded: upgraded.is_some(),
     };
     // A saved script starts with its header, and each of its lines ends with a newline.
     let is_cut_off = line > 1
@@ -115,7 +111,7 @@ fn empty_branch(name: String, fork: Option<Fork>) -> ScriptBranch {
 
 impl ScriptParser {
     fn update_member_names(&mut self) {
-        self.member_names = config::script_member_names(&self.script.settings.config.members);
+        self.member_names = config::script_member_names(&self.script.config.members);
     }
 
     fn parse_line(&mut self, line: &str) -> ScriptResult<()> {
@@ -154,26 +150,18 @@ impl ScriptParser {
             Directive::At => self.parse_playhead(rest)?,
             Directive::Select => self.script.selection = next_text_token(rest)?.0,
             Directive::Hash => self.parse_hash(rest)?,
-            Directive::InputFormat => {
-                let number = next_text_token(rest)?.0.parse().ok();
-                let Some(format) = number.and_then(InputFormat::from_number) else {
-                    return syntax_error("input-format must be a number from 4 to 9");
-                };
-                self.format = format;
-            }
         }
         Ok(())
     }
 
-    /// Parses the arguments of a `hash` line: the state hash and, optionally, the engine edition.
+    /// Parses the arguments of a `hash` line: the state hash, and the release that computed it.
     fn parse_hash(&mut self, rest: &str) -> ScriptResult<()> {
         let (hash, rest) = next_text_token(rest)?;
         let state = u64::from_str_radix(&hash, 16);
         let why = |_| ScriptErrorKind::Unread("the hash must be 16 hex digits".to_owned());
         let state = state.map_err(why)?;
-        let edition = next_text_token(rest).ok().map(|(token, _)| token);
-        let edition = edition.and_then(|edition| u16::from_str_radix(&edition, 16).ok());
-        self.script.hash = Some(RecordedHash { state, edition });
+        let (release, _) = next_text_token(rest)?;
+        self.script.hash = Some(RecordedHash { state, release });
         Ok(())
     }
 
@@ -195,37 +183,13 @@ impl ScriptParser {
 
     fn parse_header(&mut self, rest: &str) -> ScriptResult<()> {
         let (version, rest) = next_text_token(rest)?;
-        let scripts = config::has_bash_setting(rest);
-        self.script.dialect = match version.parse() {
-            Ok(BASH_VERSION..=VERSION) => Dialect::Today,
-            Ok(1) if scripts => Dialect::Scripts,
-            Ok(1) => Dialect::Lines,
-            _ => return Err(ScriptErrorKind::Version(version)),
-        };
-        let format = version.parse().ok().and_then(InputFormat::from_number);
-        self.format = format.unwrap_or(InputFormat::V4);
-        if self.format >= InputFormat::V6
-            && let Some(problem) = config::usable_settings(rest).1.first()
-        {
+        if version != VERSION.to_string() {
+            return Err(ScriptErrorKind::Version(version));
+        }
+        if let Some(problem) = config::usable_settings(rest).1.first() {
             return syntax_error(&problem.to_string());
         }
-        let settings = config::parse_settings(rest).map_err(ScriptErrorKind::Unread)?;
-        if settings.auto_compaction != AutoCompaction::Off && self.format < InputFormat::V8 {
-            return syntax_error("automatic compaction needs script version 8");
-        }
-        if settings.cuts_stall && self.format < InputFormat::V9 {
-            return syntax_error("cuts=stall needs script version 9");
-        }
-        let legacy = format!("release={}", config::LEGACY_RELEASE);
-        if self.format >= InputFormat::V8
-            && settings.config.flags.release == Release::Unnamed
-            && !rest.split_whitespace().any(|setting| setting == legacy)
-        {
-            return syntax_error(&format!(
-                "a version {version} script needs a release: add release=3.7 or release=3.5 to this line"
-            ));
-        }
-        self.script.settings = settings;
+        self.script.config = config::parse_config(rest).map_err(ScriptErrorKind::Unread)?;
         self.update_member_names();
         Ok(())
     }
@@ -390,11 +354,7 @@ impl ScriptParser {
             // All faults on one line happen at the same moment, with no events between them.
             let events = place.events.filter(|_| number == 0);
             let place = ScriptTime { events, ..place };
-            ScriptInput {
-                place,
-                input,
-                format: self.format,
-            }
+            ScriptInput { place, input }
         });
         let inputs: Vec<ScriptInput> = inputs.collect();
         self.input_count += inputs.len();
@@ -443,7 +403,7 @@ impl ScriptParser {
             InputKeyword::Open => {
                 let (name, rest) = next_text_token(rest)?;
                 match next_text_token(rest) {
-                    Ok((word, rest)) if word == COPY_KEYWORD && self.format >= InputFormat::V8 => {
+                    Ok((word, rest)) if word == COPY_KEYWORD => {
                         let (original, _) = next_text_token(rest)?;
                         Input::CopyShell { name, original }
                     }
@@ -463,9 +423,6 @@ impl ScriptParser {
                 };
                 let bytes = bytes.into();
                 Input::File { path, bytes }
-            }
-            InputKeyword::CrashLeader | InputKeyword::Reseed if self.format < InputFormat::V9 => {
-                return syntax_error(&format!("{} needs script version 9", keyword.word()));
             }
             InputKeyword::CrashLeader => parse_leader_crash(rest)?,
             InputKeyword::Reseed => Input::Reseed(parse_number(argument()?.as_bytes())?),

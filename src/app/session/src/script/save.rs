@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use super::{
-    BranchPosition, Dialect, EDITION, Fork, Playhead, RecordedHash, Script, ScriptBranch,
-    ScriptInput, ScriptTime, Style, TIME_MAX,
+    BranchPosition, Fork, Playhead, RecordedHash, Script, ScriptBranch, ScriptInput, ScriptTime,
+    Style, TIME_MAX,
 };
 use crate::{JournalEntry, Position, Session, Stamp, time};
 use units::List;
@@ -61,7 +61,7 @@ impl Session {
                 .then_some(Playhead { branch, at }),
             hash: Some(RecordedHash {
                 state: self.hash(),
-                edition: Some(EDITION),
+                release: crate::provenance::RELEASE.to_owned(),
             }),
             ..self.script_with_branches(branches)
         })
@@ -90,8 +90,7 @@ impl Session {
 
     fn script_with_branches(&self, branches: Vec<ScriptBranch>) -> Script {
         Script {
-            settings: self.world().settings(),
-            dialect: Dialect::Today,
+            config: self.world().config().clone(),
             branches,
             playhead: None,
             selection: String::new(),
@@ -117,7 +116,6 @@ impl Session {
             .map(|entry| ScriptInput {
                 place: encoder.encode(entry.stamp, entry.settled),
                 input: entry.input.clone(),
-                format: entry.format,
             });
         let inputs = inputs.collect();
         let tip = branch.tip.as_ref().unwrap_or(&self.scene);

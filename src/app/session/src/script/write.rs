@@ -1,19 +1,17 @@
 //! Formats a script as text.
 
 use super::{
-    BASH_VERSION, BORROW_VERSION, BranchPosition, Dialect, Directive, EXTERNAL_CLIENT_VERSION,
-    Fork, InputKeyword, RecordedHash, Script, ScriptBranch, ScriptInput, ScriptTime,
-    config::{BASH_SETTING, LEGACY_RELEASE, script_member_names},
-    format_settings,
+    BranchPosition, Directive, Fork, InputKeyword, RecordedHash, Script, ScriptBranch, ScriptInput,
+    ScriptTime, VERSION,
+    config::script_member_names,
+    format_config,
     keyword::{COPY_KEYWORD, ExternalCallKeyword, SignalName},
     token::{ABSENT_TOKEN, quote_and_escape, quote_if_needed},
 };
 use crate::{
     Command, ExternalAction, ExternalCall, Input, commands::format_fault, time::MAIN_BRANCH,
 };
-use etcd::AutoCompaction;
-use sim::Settings;
-use units::{InputFormat, Micros, Release};
+use units::Micros;
 
 /// The output style of a script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,16 +31,13 @@ struct Writer<'a> {
     current_shell: &'a str,
     /// The time of the previous line, which relative times are measured from.
     previous_time: Micros,
-    /// The format that the parser would give the next input.
-    format: InputFormat,
     text: String,
 }
 
 impl Script {
     pub fn to_text(&self, style: Style) -> String {
         let Self {
-            settings,
-            dialect: _,
+            config,
             branches,
             playhead,
             selection,
@@ -51,16 +46,13 @@ impl Script {
         let mut writer = Writer {
             script: self,
             style,
-            member_names: script_member_names(&settings.config.members),
+            member_names: script_member_names(&config.members),
             current_shell: crate::FIRST_SHELL,
             previous_time: Micros::ZERO,
-            format: (self.newest_input_format())
-                .max((settings.auto_compaction != AutoCompaction::Off).then_some(InputFormat::V8))
-                .max(settings.cuts_stall.then_some(InputFormat::V9))
-                .unwrap_or(InputFormat::V4),
             text: String::new(),
         };
-        writer.write_header(settings);
+        let settings = format_config(config, style == Style::Readable);
+        writer.write_directive(Directive::Head, &[&VERSION.to_string(), &settings]);
         for branch in branches {
             writer.write_branch(branch);
         }
@@ -72,9 +64,14 @@ impl Script {
         if !selection.is_empty() {
             writer.write_directive(Directive::Select, &[&quote_if_needed(selection.as_bytes())]);
         }
-        if let Some(RecordedHash { state, edition }) = hash {
-            let edition = edition.map_or_else(String::new, |edition| format!("{edition:04x}"));
-            writer.write_directive(Directive::Hash, &[&format!("{state:016x}"), &edition]);
+        if let Some(RecordedHash { state, release }) = hash {
+            writer.write_directive(
+                Directive::Hash,
+                &[
+                    &format!("{state:016x}"),
+                    &quote_if_needed(release.as_bytes()),
+                ],
+            );
         }
         writer.text
     }
@@ -89,34 +86,6 @@ impl<'a> Writer<'a> {
             self.text.push_str(arg);
         }
         self.text.push('\n');
-    }
-
-    fn write_header(&mut self, settings: &Settings) {
-        let verbose = self.style == Style::Readable;
-        let mut settings = format_settings(settings, verbose);
-        let scripts = self.script.has_dialect_dependent_lines();
-        if self.script.dialect == Dialect::Scripts && scripts {
-            let gap = if settings.is_empty() { "" } else { " " };
-            settings = format!("{BASH_SETTING}{gap}{settings}");
-        }
-        let is_external = |input: &Input| matches!(input, Input::External { .. });
-        let version = match self.script.dialect {
-            _ if !self.format.is_legacy() => self.format.number(),
-            _ if self.script.inputs().any(is_external) => EXTERNAL_CLIENT_VERSION,
-            _ if self.script.borrowed_files().next().is_some() => BORROW_VERSION,
-            Dialect::Today if scripts => BASH_VERSION,
-            _ => 1,
-        };
-        if self.format >= InputFormat::V8
-            && self.script.settings.config.flags.release == Release::Unnamed
-        {
-            settings = format!("release={LEGACY_RELEASE} {settings}")
-                .trim_end()
-                .to_owned();
-        }
-        if verbose || version > 1 || !settings.is_empty() {
-            self.write_directive(Directive::Head, &[&version.to_string(), &settings]);
-        }
     }
 
     fn write_branch(&mut self, branch: &'a ScriptBranch) {
@@ -158,18 +127,7 @@ impl<'a> Writer<'a> {
         with_event_count(text, place.events)
     }
 
-    fn write_input(
-        &mut self,
-        ScriptInput {
-            place,
-            input,
-            format,
-        }: &'a ScriptInput,
-    ) {
-        if *format != self.format {
-            self.format = *format;
-            self.write_directive(Directive::InputFormat, &[&format.number().to_string()]);
-        }
+    fn write_input(&mut self, ScriptInput { place, input }: &'a ScriptInput) {
         let time = self.format_next_time(*place);
         self.text.push_str(&time);
         if let Some(shell) = input.target_shell()

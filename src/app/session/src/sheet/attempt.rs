@@ -106,7 +106,7 @@ fn starts_with_task_setup(session: &Session, setup: &Session) -> bool {
     let [inputs, setup_inputs] =
         [session, setup].map(|recording| &recording.branches[recording.current_branch].entries);
     let same = setup_inputs.iter().zip(inputs.iter());
-    session.world().settings() == setup.world().settings()
+    session.world().config().clone() == setup.world().config().clone()
         && inputs.len() >= setup_inputs.len()
         && same
             .into_iter()

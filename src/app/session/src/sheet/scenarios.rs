@@ -3,7 +3,6 @@
 //! Commands go through a shell, just as a user's commands do. Any change to this module changes the
 //! hashes of lab sheets that have already been submitted.
 
-use crate::inputs::format::TEACHING_FORMAT;
 use crate::{Session, Ticket, script, terminal::exec::Status};
 use sim::{Config, Power, normalized_host_port};
 use units::{Micros, Rng};
@@ -44,8 +43,7 @@ pub(super) fn run_scenario(sheet: Sheet, seed: u64) -> (Vec<u64>, u64) {
     };
     let config = script::parse_config(&format!("{BASE_SETTINGS} seed={seed}{members}"));
     let mut runner = ScenarioRunner {
-        session: Session::with_ready_cluster(config.unwrap_or_else(|_| Config::tutorial()))
-            .with_format_of_new_inputs(TEACHING_FORMAT),
+        session: Session::with_ready_cluster(config.unwrap_or_else(|_| Config::tutorial())),
         rng: Rng::new(seed),
     };
     let values = match sheet {

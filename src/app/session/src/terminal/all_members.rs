@@ -2,7 +2,7 @@
 //! which a list of addresses would not.
 //!
 //! Real etcdctl picks one of its endpoints at random. To be predictable, these shells all ask the same
-//! member until a request fails there. Before script version 9, they always began with the first one.
+//! member until a request fails there.
 
 use crate::{
     Session, analysis::reachability::can_serve_requests, scene::Scene, terminal::shell::Shell,
@@ -10,7 +10,7 @@ use crate::{
 use ctl::job::{Effect, Launch};
 use sim::{MemberFailure, Node, Power, normalized_host_port};
 
-/// The endpoint that makes a shell use every member, since script version 8.
+/// The endpoint that makes a shell use every member.
 pub const ALL_MEMBERS: &str = "all";
 
 fn address(node: &Node) -> String {

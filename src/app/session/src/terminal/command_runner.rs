@@ -24,7 +24,7 @@ use ::shell::{
 use ctl::job::{Effect, Launch};
 use raft::Role;
 use sim::{Fault, MembershipState, Node, Owner, Power, ProcessFault, World};
-use units::{InputFormat, Release, Rng, Set};
+use units::{Release, Rng, Set};
 
 /// A command that is starting, and the index of its shell.
 struct CommandLocation {
@@ -178,13 +178,10 @@ impl Scene {
         typed: &CompleteCommand,
     ) -> CommandLocation {
         let now = self.world.now();
-        let format = self.input_format;
         let shell = self.shell_mut(shell_index);
-        shell.memory.state.input_format = format;
         shell.memory.line += shell.last_line_count;
         (shell.rejected_line, shell.missing_program, shell.quit) = (None, None, false);
         shell.last_line_count = match typed.text.lines().count() as u64 {
-            count if format < InputFormat::V9 => count,
             _ if typed.text.ends_with(shell::UNNUMBERED_LINE) => 0,
             count => count.max(1),
         };
@@ -226,7 +223,7 @@ impl Scene {
     ) -> Result<Code, Diagnostic> {
         let memory = &self.shells[shell_index].memory;
         let text = if text == "?" { "help" } else { text };
-        let repeated = commands::watch_loop_script(text, self.input_format);
+        let repeated = commands::watch_loop_script(text);
         let text = repeated.as_deref().unwrap_or(text);
         if text.contains('\0') {
             return Err(Diagnostic::Doubt(CommandWarning::Nul));
@@ -244,7 +241,7 @@ impl Scene {
         let error = member_down.unwrap_or_else(|| commands::command_not_found_error(name));
         let replacement = line
             .split([';', '&', '|', '\n'])
-            .filter(|command| command.contains(name) && self.input_format >= InputFormat::V7)
+            .filter(|command| command.contains(name))
             .find_map(|command| paste::sim_command_for_containers(command, &self.member_names()));
         // That error already says how to start a member.
         let is_down = matches!(error, CommandError::Down(..));
@@ -261,9 +258,7 @@ impl Scene {
                 self.print_notice(shell_index, &Notice::NoContainers(name.to_owned(), command));
             }
             None if is_bad_advice => {
-                let released = format!("{}\n", Diagnostic::from(error.clone()));
-                let notice = Notice::NoServiceManager(name.to_owned());
-                self.print_notice_in_place_of(shell_index, &notice, (LineKind::Err, &released));
+                self.print_notice(shell_index, &Notice::NoServiceManager(name.to_owned()));
             }
             None => self.print_diagnostic(shell_index, &error.clone().into()),
         }
@@ -302,12 +297,11 @@ impl Scene {
             run: location.record.run,
             others: shell.has_background_jobs(),
         };
-        let (program, effects) =
-            if self.input_format.is_legacy() || shell.name == shell::SCRIPT_SHELL {
-                Interpreter::start(begin, &mut self.files)
-            } else {
-                Interpreter::start_guarded(begin, &mut self.files)
-            };
+        let (program, effects) = if shell.name == shell::SCRIPT_SHELL {
+            Interpreter::start(begin, &mut self.files)
+        } else {
+            Interpreter::start_guarded(begin, &mut self.files)
+        };
         if should_record {
             self.record_command_start(&location.record);
         }
@@ -365,7 +359,6 @@ impl Scene {
             began: self.world.config().unix,
             chance: command_seed(&self.world, self.runs),
             release: self.release(),
-            legacy: self.input_format.is_legacy(),
             ..Launch::default()
         };
         self.set_default_endpoints(shell_index, &mut launch);
@@ -381,20 +374,14 @@ impl Scene {
         command_line: &str,
         errors_shown: bool,
     ) -> Vec<Effect> {
-        if let Some(version) = commands::version_output(command_line, self.release())
-            && self.input_format >= InputFormat::V7
-        {
+        if let Some(version) = commands::version_output(command_line, self.release()) {
             return self.return_sim_result(shell_index, SimCommandResult::Said(version));
         }
-        if let Some(flags) = commands::EtcdFlags::from_line(command_line)
-            && self.input_format >= InputFormat::V8
-        {
+        if let Some(flags) = commands::EtcdFlags::from_line(command_line) {
             let result = self.serve_etcd_command(shell_index, command_line, &flags, errors_shown);
             return self.return_sim_result(shell_index, result);
         }
-        if let Some(notice) = commands::proxy_notice(command_line)
-            && self.input_format >= InputFormat::V8
-        {
+        if let Some(notice) = commands::proxy_notice(command_line) {
             let result = self.refuse_with_notice(shell_index, &notice, errors_shown);
             return self.return_sim_result(shell_index, result);
         }
@@ -410,10 +397,8 @@ impl Scene {
             return self.return_sim_result(shell_index, result);
         }
         let result = command.map_err(Diagnostic::from).and_then(|command| {
-            if !self.input_format.is_legacy() {
-                commands::check_join_flags(command_line, &command, &self.world)
-                    .map_err(Diagnostic::Join)?;
-            }
+            commands::check_join_flags(command_line, &command, &self.world)
+                .map_err(Diagnostic::Join)?;
             Ok(command)
         });
         let result = match result {
@@ -429,7 +414,7 @@ impl Scene {
             }
             result => result.and_then(|command| self.run_sim_command(command)),
         };
-        if result.is_ok() && self.input_format >= InputFormat::V6 {
+        if result.is_ok() {
             self.report_ignored_etcd_flags(shell_index, command_line, false);
         }
         let awaited = awaited.filter(|awaited| {
@@ -448,10 +433,8 @@ impl Scene {
         };
         running.is_help |= is_help;
         let timer = awaited.and_then(|awaited| match awaited {
-            WaitCondition::Leadership(_) if self.input_format >= InputFormat::V8 => {
-                running.program.suspend_sim_command()
-            }
-            _ => running.program.defer_sim_command(),
+            WaitCondition::Leadership(_) => running.program.suspend_sim_command(),
+            WaitCondition::ProcessExit(_) => running.program.defer_sim_command(),
         });
         let effects = match awaited.zip(timer) {
             Some((awaited, timer)) => {

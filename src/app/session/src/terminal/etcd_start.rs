@@ -1,5 +1,5 @@
 //! Runs the `etcd` command: applies its flags, and starts a member from its own disk or from a
-//! restored data directory. Inputs before script version 8 can only start a member from its disk.
+//! restored data directory.
 
 use crate::{
     commands::{self, EnvironmentFlags, EtcdFlags, FORCE_NEW_CLUSTER, Notice},
@@ -10,7 +10,6 @@ use crate::{
 use ::shell::SimCommandResult;
 use etcd::{AutoCompaction, backend::Boot};
 use sim::{Fault, MembershipState, Node, Power, ProcessFault, normalized_host_port};
-use units::InputFormat;
 
 /// Why a simulator command failed. The released [`Diagnostic`] has no room for notices.
 enum Failure {
@@ -50,22 +49,6 @@ impl Scene {
     ) -> SimCommandResult {
         match self.run_etcd_with_environment(shell_index, line, flags) {
             Ok(()) => SimCommandResult::Said(String::new()),
-            // Running the command again without this flag would not restore the quorum.
-            Err(Failure::Notice(released @ Notice::FlagsNotSimulated(_)))
-                if errors_shown
-                    && self.input_format < InputFormat::V9
-                    && flags.forces_new_cluster() == Ok(true)
-                    && self.member_names().iter().any(|name| name == flags.name()) =>
-            {
-                let command = format!("sim restart {} --{FORCE_NEW_CLUSTER}", flags.name());
-                let released = (LineKind::Note, &*released.to_string());
-                self.print_notice_in_place_of(
-                    shell_index,
-                    &Notice::UseSimRestart(command),
-                    released,
-                );
-                SimCommandResult::Refused(None)
-            }
             Err(Failure::Diagnostic(diagnostic)) => {
                 self.refuse_sim_command(shell_index, &diagnostic, errors_shown)
             }
@@ -136,10 +119,9 @@ impl Scene {
                 format!("flag provided but not defined: -{name}"),
             ));
         }
-        let is_strict = self.input_format >= InputFormat::V9;
         let unsupported: Vec<_> = flags
             .unsupported()
-            .filter(|name| !is_strict || *name != FORCE_NEW_CLUSTER)
+            .filter(|name| *name != FORCE_NEW_CLUSTER)
             .map(|name| format!("--{name}"))
             .collect();
         if !unsupported.is_empty() {
@@ -147,9 +129,8 @@ impl Scene {
                 unsupported.join(" "),
             )));
         }
-        if is_strict {
-            commands::validate_flags(flags).map_err(|error| exited(flags, error))?;
-        }
+
+        commands::validate_flags(flags).map_err(|error| exited(flags, error))?;
         let compaction =
             AutoCompaction::from_flags(AutoCompaction::FLAGS.map(|name| flags.value(name)));
         let compaction = compaction.map_err(|error| exited(flags, error))?;
@@ -186,8 +167,7 @@ impl Scene {
         let faults = match flags.start_faults(&self.member_names()) {
             Ok(faults) => faults,
             Err(_)
-                if is_strict
-                    && flags.value("initial-cluster-state") != Some("existing")
+                if flags.value("initial-cluster-state") != Some("existing")
                     && self.world.nodes().any(is_waiting) =>
             {
                 return Err(
@@ -211,7 +191,6 @@ impl Scene {
         let node = self.world.node(member);
         if let Some(node) = node.filter(|node| node.power() == Power::Down && node.is_member())
             && let Some(urls) = flags.value("advertise-client-urls")
-            && self.input_format >= InputFormat::V9
         {
             let own = &node.member().client_url;
             let is_own = |url: &str| {

@@ -4,7 +4,7 @@
 
 use ctl::{TLS_SCHEME, job::Effect};
 use sim::normalized_host_port;
-use units::{ClientConn, InputFormat};
+use units::ClientConn;
 
 use crate::{commands::Notice, scene::Scene};
 
@@ -50,7 +50,6 @@ impl Scene {
             client: Some(ClientConn { number: 1.., .. }),
             ..
         } = effect
-            && self.input_format >= InputFormat::V7
         {
             for endpoint in endpoints {
                 let wants_absent_tls =

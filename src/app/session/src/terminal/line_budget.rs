@@ -81,9 +81,8 @@ impl LineBudget {
         Self {
             started_at: now,
             earlier: (shell.map_or(0, background_steps), scene.program_requests),
-            repeats_forever: shell.is_some_and(|shell| {
-                watch_loop_script(&shell.last_command_text, scene.input_format).is_some()
-            }),
+            repeats_forever: shell
+                .is_some_and(|shell| watch_loop_script(&shell.last_command_text).is_some()),
             active_at: now,
         }
     }

@@ -1,10 +1,9 @@
 //! Prints notices about a command that does not do what its author may expect.
 
-use crate::{REPL_SHELL, SCRIPT_SHELL, commands::Notice, scene::Scene, view::LineKind};
+use crate::{REPL_SHELL, SCRIPT_SHELL, commands::Notice, scene::Scene};
 use ::shell::ShellNotice;
 use ctl::{TLS_SCHEME, job::Effect};
 use sim::normalized_host_port;
-use units::InputFormat;
 
 impl Scene {
     /// Prints the notices that the interpreter of the running command has queued.
@@ -31,7 +30,7 @@ impl Scene {
             return;
         };
         let is_cli = [SCRIPT_SHELL, REPL_SHELL].contains(&self.shells[shell_index].name.as_str());
-        if !is_cli || self.input_format < InputFormat::V9 {
+        if !is_cli {
             return;
         }
         for endpoint in endpoints {
@@ -50,23 +49,6 @@ impl Scene {
                 running.foreign_addresses.insert(address, None);
                 self.print_notice(shell_index, &notice);
             }
-        }
-    }
-
-    /// Prints better advice in place of a released message. The state hash covers the released
-    /// message, so that earlier inputs keep their hashes.
-    pub(super) fn print_notice_in_place_of(
-        &mut self,
-        shell_index: usize,
-        notice: &Notice,
-        (kind, released): (LineKind, &str),
-    ) {
-        self.write_transcript(shell_index, |transcript, now| {
-            transcript.push_note_in_place_of(now, &notice.to_string(), (kind, released));
-        });
-        if let Some(running) = &mut self.shell_mut(shell_index).running {
-            let text = format!("{notice}\n").into_bytes();
-            running.output.append(LineKind::Err, text);
         }
     }
 }

@@ -284,11 +284,7 @@ impl Shell {
         }
         for (name, variable) in &self.memory.variables {
             variable.hash_into(hash.bytes(name.as_bytes()));
-            // Hash the export flag only if it differs from the original behavior (everything but
-            // `LEASE` is exported), so that old links keep their hashes.
-            if variable.exported == (name == LEASE) {
-                hash.flag(variable.exported);
-            }
+            hash.flag(variable.exported);
         }
         hash.u64(self.transcript.hash()).len(self.pending.len());
         hash.flag(self.gathering.is_some());

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use crate::{Refusal, commands, scene::Scene, view::ShellKind};
 use ::shell::{GO_LINE, LEASE, grammar::Code};
-use units::InputFormat;
 
 /// The maximum number of shells that can be open at the same time.
 const MAX_OPEN_SHELLS: usize = 64;
@@ -59,10 +58,8 @@ impl Scene {
         let lease = self.shells[shell_index].memory.get(LEASE);
         let lease = lease.map(|lease| (LEASE.to_owned(), lease.to_owned()));
         let line = vec![GO_LINE.to_vec(), text.as_bytes().to_vec()];
-        let file = (self.input_format >= InputFormat::V8).then(|| {
-            let path = go_variables_file(&self.shells[shell_index].name);
-            (goprogram::GO_VARIABLES_FILE.to_owned(), path)
-        });
-        Code::from_command(line, lease.into_iter().chain(file).collect(), None)
+        let path = go_variables_file(&self.shells[shell_index].name);
+        let file = (goprogram::GO_VARIABLES_FILE.to_owned(), path);
+        Code::from_command(line, lease.into_iter().chain([file]).collect(), None)
     }
 }

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use super::released_wording::released_wording;
 use crate::view::{CommandSummary, Diagnostic, FaultEvent, Line, LineKind};
 use ctl::Note;
 use units::{List, Micros, StateHash};
@@ -86,21 +85,6 @@ impl Transcript {
     /// Adds a complete line and returns its ID.
     pub(crate) fn push(&mut self, time: Micros, kind: LineKind, text: &str) -> u64 {
         self.update_hash(kind, text.as_bytes());
-        self.push_unhashed(time, kind, text)
-    }
-
-    /// Adds the note `text`, but hashes the released message that it replaces.
-    pub(crate) fn push_note_in_place_of(
-        &mut self,
-        time: Micros,
-        text: &str,
-        (kind, released): (LineKind, &str),
-    ) {
-        self.update_hash(kind, released.as_bytes());
-        self.push_unhashed(time, LineKind::Note, text);
-    }
-
-    fn push_unhashed(&mut self, time: Micros, kind: LineKind, text: &str) -> u64 {
         self.start_line(time, kind);
         self.append(text.as_bytes());
         self.finish_line();
@@ -109,8 +93,7 @@ impl Transcript {
 
     /// Adds a separator line that announces a fault or another change to the cluster.
     pub(crate) fn push_fault_event(&mut self, time: Micros, event: &FaultEvent) {
-        self.update_hash(LineKind::World, event.legacy_text().as_bytes());
-        self.push_unhashed(time, LineKind::World, &event.to_string());
+        self.push(time, LineKind::World, &event.to_string());
         if let Some(line) = self.lines.back_mut() {
             Arc::make_mut(line).happening = Some(Box::new(event.clone()));
         }
@@ -291,11 +274,6 @@ impl Transcript {
     }
 
     fn update_hash(&mut self, kind: LineKind, bytes: &[u8]) {
-        let released = match kind {
-            LineKind::Err | LineKind::Note => str::from_utf8(bytes).ok().and_then(released_wording),
-            _ => None,
-        };
-        let bytes = released.as_ref().map_or(bytes, String::as_bytes);
         let mut hash = StateHash::new();
         hash.u64(self.hash).u64(kind as u64).bytes(bytes);
         self.hash = hash.finish();

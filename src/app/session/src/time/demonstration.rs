@@ -215,10 +215,7 @@ impl Replay for LiveReplay<'_> {
         let Some(entry) = self.recorded.input_at(self.session.position().inputs) else {
             return false;
         };
-        let (session, input) = (&mut *self.session, entry.input.clone());
-        self.result = session
-            .make_room_for(&input)
-            .and_then(|()| session.apply_input_in_format(input, entry.format));
+        self.result = self.session.apply_input(entry.input.clone());
         self.result.is_ok()
     }
 }

@@ -97,7 +97,7 @@ fn replay_input_on_release(
             other.world.advance_clock_to(time);
             other.world.switch_to_release(release);
             let began = |shell: &Shell| shell.transcript.next_id() > line;
-            if other.apply_entry(entry).is_ok() && other.shell(shell).is_some_and(began) {
+            if other.dispatch_input(&entry.input).is_ok() && other.shell(shell).is_some_and(began) {
                 return Some(other);
             }
         }

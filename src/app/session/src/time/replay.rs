@@ -130,7 +130,7 @@ impl Replay for BranchReplay<'_> {
         let Some(entry) = self.next_entry() else {
             return false;
         };
-        let result = self.scene.apply_entry(entry);
+        let result = self.scene.dispatch_input(&entry.input);
         debug_assert!(result.is_ok(), "a rejected input is never recorded");
         // Count the input even if it failed, so that it is never replayed twice.
         self.scene.inputs += usize::from(result.is_err());

@@ -93,7 +93,6 @@ impl Session {
             scene: self.scene.clone(),
             branches: vec![branch],
             current_branch: 0,
-            format_of_new_inputs: self.format_of_new_inputs,
             navigation_count: self.navigation_count,
             reports: self.reports.clone(),
             undone: Vec::new(),

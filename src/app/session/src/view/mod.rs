@@ -19,7 +19,6 @@ mod hint;
 mod leases;
 mod log;
 mod moment;
-mod old_notices;
 mod operations;
 mod request_trace;
 mod requests;

@@ -12,7 +12,7 @@ use etcd::{
     api::{self, check_urls},
     backend::{self, DataDir, Image, Restore, RestoreError, SHA256_BYTES, sha256},
 };
-use units::{Arrange, FileError, Files, InputFormat, Micros, golang::quote};
+use units::{Arrange, FileError, Files, Micros, golang::quote};
 
 /// The state of a `snapshot save` command that is waiting for the snapshot data.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -75,16 +75,14 @@ pub(super) fn start_snapshot_save(
 }
 
 /// Gives a new file or directory the mode that etcd's tools create it with, which only lets its owner
-/// in. Before script version 9, it kept the default mode.
+/// in.
 fn make_private(context: &mut JobContext, path: &[u8]) {
-    if context.input_format >= InputFormat::V9 {
-        let mode = if context.files.is_dir(path) {
-            0o700
-        } else {
-            0o600
-        };
-        context.files.set_mode(path, mode).ok();
-    }
+    let mode = if context.files.is_dir(path) {
+        0o700
+    } else {
+        0o600
+    };
+    context.files.set_mode(path, mode).ok();
 }
 
 /// Returns `dir` and those of its ancestors that do not exist yet.

@@ -80,7 +80,7 @@ pub fn begin(context: &mut JobContext, args: &[Vec<u8>]) -> NextState {
     };
     (context.plain, context.lone) = (true, true);
     context.token = options.auth_token().to_owned();
-    if options.header("Grpc-Metadata-hasleader") == Some("true") && !context.legacy {
+    if options.header("Grpc-Metadata-hasleader") == Some("true") {
         context.client = Some(ClientConn {
             requires_leader: true,
             ..ClientConn::from_config_values(&[])

@@ -79,7 +79,6 @@ fn run_pipeline(work: &mut Work<'_>, command_line: &[u8], input: Vec<u8>) -> (Ve
             return (Vec::new(), 127);
         }
         let mut child = crate::Work::new(work.files, work.environment, &text);
-        child.input_format = work.input_format.max(units::InputFormat::V6);
         let outcome = crate::run_in(&mut child, &argv);
         work.err.extend(outcome.err);
         (text, status) = (outcome.out, outcome.status);

@@ -14,7 +14,7 @@ use crate::{
     strerror,
 };
 use bytes::Bytes;
-use units::{Files, InputFormat};
+use units::Files;
 
 /// The options and state of a running `grep`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -82,11 +82,7 @@ const GREP_OPTIONS: &str = "P=perl-regexp E=extended-regexp F=fixed-strings i=ig
 pub(crate) fn start_grep(work: &mut Work<'_>, args: &[Vec<u8>]) -> StartedProgram {
     const USAGE: &str = "Usage: grep [OPTION]... PATTERNS [FILE]...\n";
     let before = work.err.len();
-    let table = match work.input_format >= InputFormat::V8 {
-        true => GREP_OPTIONS,
-        false => GREP_OPTIONS.trim_start_matches("P=perl-regexp "),
-    };
-    let Some(mut options) = options::parse_options(work, "grep", table, args) else {
+    let Some(mut options) = options::parse_options(work, "grep", GREP_OPTIONS, args) else {
         // Unlike other utilities, grep prints its usage between the error and the `--help` hint.
         let first = work.err[before..].iter().position(|byte| *byte == b'\n');
         let at = before + first.map_or(0, |at| at + 1);
@@ -116,7 +112,7 @@ pub(crate) fn start_grep(work: &mut Work<'_>, args: &[Vec<u8>]) -> StartedProgra
         options.given.push((b'e', pattern));
     }
     let mut warnings = Vec::new();
-    let result = build_grep(&options, &pattern_files, work.input_format, &mut warnings);
+    let result = build_grep(&options, &pattern_files, &mut warnings);
     for operator in warnings {
         work.print_error(
             "grep",
@@ -198,7 +194,6 @@ fn collect_recursive_inputs(files: &Files, options: &Options<'_>) -> (Vec<Vec<u8
 fn build_grep(
     options: &Options<'_>,
     pattern_files: &[Bytes],
-    format: InputFormat,
     warnings: &mut Vec<&'static str>,
 ) -> Result<Grep, String> {
     let pattern_files = pattern_files.iter().filter(|bytes| !bytes.is_empty());
@@ -210,7 +205,6 @@ fn build_grep(
     let style = PatternOptions {
         extended: mode == Some(b'E'),
         perl: mode == Some(b'P'),
-        strict_perl: format >= InputFormat::V9,
         fixed: mode == Some(b'F'),
         ignore_case: options.has_any("iy"),
         whole_words: options.has_any("w"),

@@ -45,8 +45,6 @@ pub(super) struct PatternOptions {
     pub(super) extended: bool,
     /// Whether the pattern uses Perl's syntax (`-P`).
     pub(super) perl: bool,
-    /// Whether `-P` reports what it cannot match as PCRE does, as it has since script version 9.
-    pub(super) strict_perl: bool,
     /// Whether the pattern is a literal string (`-F`).
     pub(super) fixed: bool,
     /// Whether case is ignored (`-i`).
@@ -91,11 +89,8 @@ impl Pattern {
             return Err("the -P option only supports a single pattern");
         }
         let flags = if options.ignore_case { "i" } else { "" };
-        let dialect = perl::Dialect::Pcre {
-            is_strict: options.strict_perl,
-        };
         let alternatives = texts.iter().map(|text| match options.perl {
-            true => Ok(perl::parse(text, flags, dialect)?.0),
+            true => Ok(perl::parse(text, flags, perl::Dialect::Pcre)?.0),
             false => parse(text, options, warnings),
         });
         let alternatives: Result<Vec<Node>, _> = alternatives.collect();

@@ -25,9 +25,8 @@ type ParseResult<T> = Result<T, &'static str>;
 pub(super) enum Dialect {
     /// jq's, in which `\h` is a hexadecimal digit. Its lookaround and `\K` are not supported.
     Oniguruma,
-    /// grep's, in which `\h` is a space or a tab. Before script version 9, it is not strict, and
-    /// gives some unsupported or invalid forms another meaning.
-    Pcre { is_strict: bool },
+    /// grep's, in which `\h` is a space or a tab. It rejects what it cannot match as PCRE does.
+    Pcre,
 }
 
 /// The regex flags that are currently in effect.
@@ -101,7 +100,7 @@ fn shorthand_class(byte: u8, dialect: Dialect) -> Option<CharSet> {
 
 impl Parser<'_> {
     fn is_strict(&self) -> bool {
-        self.dialect == Dialect::Pcre { is_strict: true }
+        self.dialect == Dialect::Pcre
     }
 
     fn peek(&self) -> Option<u8> {
@@ -299,7 +298,7 @@ impl Parser<'_> {
             if !self.eat(b":") {
                 return Err(match self.dialect {
                     Dialect::Oniguruma => "lookahead and lookbehind are not supported",
-                    Dialect::Pcre { .. } => UNSUPPORTED_GROUP,
+                    Dialect::Pcre => UNSUPPORTED_GROUP,
                 });
             }
             None

@@ -1,5 +1,4 @@
 //! Settings that several layers share: the etcd release and client connection options.
 
-pub(crate) mod input_format;
 pub(crate) mod keepalive;
 pub(crate) mod release;

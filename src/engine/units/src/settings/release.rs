@@ -9,10 +9,6 @@ pub enum Release {
     V3_5,
     #[default]
     V3_7,
-    /// The release that a shared link or a script gets if it doesn't specify one. It behaves like
-    /// 3.5, but keeps the bugs of older simulator versions, which are listed in
-    /// `src/engine/etcd/src/quirks.rs`.
-    Unnamed,
 }
 
 impl Release {
@@ -21,7 +17,7 @@ impl Release {
     /// Returns the index of this release in `Release::ALL`.
     pub const fn index(self) -> usize {
         match self {
-            Self::V3_5 | Self::Unnamed => 0,
+            Self::V3_5 => 0,
             Self::V3_7 => 1,
         }
     }
@@ -29,7 +25,7 @@ impl Release {
     /// Returns the major and minor version, such as `3.5`. This is also the API version.
     pub const fn name(self) -> &'static str {
         match self {
-            Self::V3_5 | Self::Unnamed => "3.5",
+            Self::V3_5 => "3.5",
             Self::V3_7 => "3.7",
         }
     }
@@ -38,7 +34,7 @@ impl Release {
     /// `3.5.1`.
     pub const fn version(self) -> &'static str {
         match self {
-            Self::V3_5 | Self::Unnamed => "3.5.1",
+            Self::V3_5 => "3.5.1",
             Self::V3_7 => "3.7.4",
         }
     }
@@ -46,7 +42,7 @@ impl Release {
     /// Returns the year and month of the release date, such as `2021-10`.
     pub const fn release_month(self) -> &'static str {
         match self {
-            Self::V3_5 | Self::Unnamed => "2021-10",
+            Self::V3_5 => "2021-10",
             Self::V3_7 => "2026-11",
         }
     }
@@ -54,7 +50,7 @@ impl Release {
     /// Returns the cluster version that members of this release agree on, such as `3.5.0`.
     pub const fn cluster_version(self) -> &'static str {
         match self {
-            Self::V3_5 | Self::Unnamed => "3.5.0",
+            Self::V3_5 => "3.5.0",
             Self::V3_7 => "3.7.0",
         }
     }

@@ -90,9 +90,6 @@ impl Checker {
         }
         let mut files = Vec::new();
         for text in (self.library)(path)? {
-            let Some(text) = crate::library::adapt_source_to_format(&text, self.format) else {
-                continue;
-            };
             let file = parse::parse_without_bodies(&text, self.next_pos, &mut self.next_id);
             self.sources.insert(self.next_pos, text.as_str().into());
             self.next_pos += text.len() as Pos + 1;

@@ -138,7 +138,6 @@ pub(super) struct Checker {
     pub(super) locals: BTreeMap<Pos, usize>,
     /// Returns the source files of the library package with a given import path.
     pub(super) library: fn(&str) -> Option<Vec<String>>,
-    pub(super) format: units::InputFormat,
     pub(super) next_id: u32,
     /// The position at which the next loaded source file starts. All files share one position
     /// space.
@@ -180,7 +179,6 @@ impl Checker {
         let types = Types::new();
         let mut checker = Self {
             types,
-            format: units::InputFormat::default(),
             objects: Vec::new(),
             packages: vec![Package::default()],
             infos: Vec::new(),

@@ -7,7 +7,7 @@ mod messages;
 mod unsupported;
 
 pub(super) use aliases::{resolve_imports, upgraded_import_path};
-use units::{InputFormat, Release};
+use units::Release;
 pub use unsupported::{PACKAGE_ALTERNATIVES, SUPPORTED_PACKAGES_INTRO};
 pub(super) use unsupported::{exists_in_real_go, missing_package_errors};
 
@@ -108,7 +108,7 @@ const PACKAGES: &[(&str, SourceFiles)] = &[
         "strings",
         texts!("strings": "search" "change" "builder" "reader"),
     ),
-    ("sync", texts!("sync": "sync" "mutex" "unfair_mutex")),
+    ("sync", texts!("sync": "sync" "mutex")),
     ("sync/atomic", texts!("sync_atomic")),
     ("syscall", texts!("syscall")),
     ("text/tabwriter", texts!("text": "tabwriter")),
@@ -260,44 +260,14 @@ const GENERATED_FIELDS: [[&str; 2]; 3] = [
 pub fn package_loader(release: Release) -> fn(&str) -> Option<Vec<String>> {
     match release {
         Release::V3_7 => |path| package_sources(path, true),
-        Release::V3_5 | Release::Unnamed => |path| package_sources(path, false),
+        Release::V3_5 => |path| package_sources(path, false),
     }
-}
-
-/// Whether a program from a script of this format may import a bundled package. One that did not
-/// compile when it was recorded must not start writing when it is replayed.
-pub(super) fn is_available_in(format: InputFormat, path: &str) -> bool {
-    if is_grpc_configuration(path) {
-        return format >= InputFormat::V8;
-    }
-    format >= InputFormat::V7 || !(path.ends_with("/recipes") || path.ends_with("/endpoints"))
 }
 
 /// Whether a package is a part of gRPC of which only the names that configure etcd's client are bundled.
 fn is_grpc_configuration(path: &str) -> bool {
     path.strip_prefix("google.golang.org/grpc")
         .is_some_and(|rest| !["/codes", "/status"].contains(&rest))
-}
-
-/// Returns a source file as it was in a script format, because a fix can change a script's writes.
-///
-/// The comments `// since script version N` and `// until script version N` mark the code with and
-/// without a fix. At the end of a line, a marker applies to that line. On a file's first line, it
-/// applies to the whole file, and the result is `None` if the format lacks that file.
-pub(super) fn adapt_source_to_format(text: &str, format: InputFormat) -> Option<String> {
-    let is_in_format = |line: &&str| {
-        let Some((before, version)) = line.rsplit_once(" script version ") else {
-            return true;
-        };
-        match (before.rsplit_once("// "), version.trim_end().parse::<u64>()) {
-            (Some((_, "since")), Ok(version)) => format.number() >= version,
-            (Some((_, "until")), Ok(version)) => format.number() < version,
-            _ => true,
-        }
-    };
-    let lines = text.split_inclusive('\n');
-    lines.clone().next().filter(is_in_format)?;
-    Some(lines.filter(is_in_format).collect())
 }
 
 fn package_sources(path: &str, is_3_7: bool) -> Option<Vec<String>> {

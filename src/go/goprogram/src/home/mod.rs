@@ -9,7 +9,7 @@ use units::Release;
 const fn module_list(release: Release) -> &'static str {
     match release {
         Release::V3_7 => include_str!("3.7.txt"),
-        Release::V3_5 | Release::Unnamed => include_str!("3.5.txt"),
+        Release::V3_5 => include_str!("3.5.txt"),
     }
 }
 

@@ -1,5 +1,5 @@
-//! Marks where each command starts and ends in compiled code, since script version 9. The interpreter
-//! needs this for `$LINENO`, `$BASH_COMMAND` and `$PIPESTATUS`.
+//! Marks where each command starts and ends in compiled code. The interpreter needs this for
+//! `$LINENO`, `$BASH_COMMAND` and `$PIPESTATUS`.
 //!
 //! The released [`Op`] cannot get another variant, so a marker is an [`Op::Show`] whose text starts
 //! with a NUL, which no trace line does.

@@ -412,7 +412,7 @@ impl Parser<'_> {
         }
         let word = String::from_utf8_lossy(word).into_owned();
         let (words, has_excess) = super::fields::expand_braces(&word);
-        if has_excess && self.rejects_excess_braces {
+        if has_excess {
             return Err(ParseError::TooLong);
         }
         if words.len() > 1 || words.first().is_some_and(|first| *first != word) {

@@ -5,10 +5,8 @@
 use std::{collections::BTreeSet, ops::RangeInclusive};
 
 use super::Field;
-use units::InputFormat;
 
-/// The number of characters that are first searched for the end of a bracket expression. Before
-/// script version 6, the search ends there.
+/// The number of characters that are first searched for the end of a bracket expression.
 const BRACKET_SEARCH_CHARS: usize = 1_000;
 
 /// One element of a pattern.
@@ -34,11 +32,7 @@ pub struct Glob {
 
 impl Glob {
     pub fn new(field: &Field) -> Self {
-        Self::in_format(field, InputFormat::V6)
-    }
-
-    pub(crate) fn in_format(field: &Field, format: InputFormat) -> Self {
-        let mut searches_to_end = format >= InputFormat::V6;
+        let mut searches_to_end = true;
         let text = String::from_utf8_lossy(&field.text);
         let (mut tokens, mut rest) = (Vec::new(), text.char_indices());
         while let Some((index, ch)) = rest.next() {
@@ -47,8 +41,7 @@ impl Glob {
             if opens
                 && "?*+@!".contains(ch)
                 && field.signs.binary_search(&(index + 1)).is_ok()
-                && let Some((count, choices)) =
-                    parse_alternatives(&text, index + 2, &field.signs, format)
+                && let Some((count, choices)) = parse_alternatives(&text, index + 2, &field.signs)
             {
                 tokens.push(GlobToken::Group(ch, choices));
                 rest.nth(count);
@@ -261,12 +254,7 @@ fn group_match_end_positions(
 
 /// Parses the alternatives of a group such as `@(a|b)`, starting at byte `from`, just after the
 /// `(`. Returns the number of characters through the closing `)`, and the alternatives.
-fn parse_alternatives(
-    text: &str,
-    from: usize,
-    wildcards: &[usize],
-    format: InputFormat,
-) -> Option<(usize, Vec<Glob>)> {
+fn parse_alternatives(text: &str, from: usize, wildcards: &[usize]) -> Option<(usize, Vec<Glob>)> {
     let (mut depth, mut start, mut found) = (0_usize, from, Vec::new());
     for (index, ch) in text[from..].char_indices() {
         let index = from + index;
@@ -280,13 +268,10 @@ fn parse_alternatives(
             let inner_wildcards = wildcards
                 .iter()
                 .filter(|offset| (start..index).contains(*offset));
-            found.push(Glob::in_format(
-                &Field {
-                    text: text.as_bytes()[start..index].to_vec(),
-                    signs: inner_wildcards.map(|offset| offset - start).collect(),
-                },
-                format,
-            ));
+            found.push(Glob::new(&Field {
+                text: text.as_bytes()[start..index].to_vec(),
+                signs: inner_wildcards.map(|offset| offset - start).collect(),
+            }));
             start = index + 1;
             if ch == ')' {
                 return Some((text[from..=index].chars().count(), found));

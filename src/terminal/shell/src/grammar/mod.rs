@@ -304,39 +304,32 @@ pub const MAX_SCRIPT_BYTES: usize = 4 << 20;
 /// Returns an error if the script is invalid or exceeds a limit. [`ParseError::More`] means that it
 /// is incomplete and more input could finish it.
 pub fn parse_script(text: &str, aliases: &Map<String, String>) -> Result<Code, ParseError> {
-    parse_script_with_extglob(text, aliases, false)
+    parse(text, aliases, false, None)
 }
 
-/// Parses and compiles a script. Pass `extglob` as true if an earlier command turned on that shell
-/// option, which enables patterns such as `@(a|b)`.
-///
-/// # Errors
-///
-/// Fails in the same cases as [`parse_script`].
-pub fn parse_script_with_extglob(
+/// Like [`parse_script`], but the code is to be run, so it marks each command with its line number, which
+/// starts after `lines_before`. `extglob` enables patterns such as `@(a|b)`.
+pub(crate) fn parse_for_running(
     text: &str,
     aliases: &Map<String, String>,
     extglob: bool,
-) -> Result<Code, ParseError> {
-    parse_script_in_format(text, aliases, extglob, units::InputFormat::V5, 0)
-}
-
-/// From script version 6 on, braces that expand to too many words are an error instead of literal text.
-/// From version 9 on, the code holds its line numbers, which start after `lines_before`.
-pub(crate) fn parse_script_in_format(
-    text: &str,
-    aliases: &Map<String, String>,
-    extglob: bool,
-    format: units::InputFormat,
     lines_before: u64,
+) -> Result<Code, ParseError> {
+    parse(text, aliases, extglob, Some(lines_before))
+}
+
+fn parse(
+    text: &str,
+    aliases: &Map<String, String>,
+    extglob: bool,
+    lines_before: Option<u64>,
 ) -> Result<Code, ParseError> {
     if text.len() > MAX_SCRIPT_BYTES {
         return Err(ParseError::TooLong);
     }
     let mut parser = Parser::new(text, aliases);
     parser.extglob |= extglob;
-    parser.rejects_excess_braces = format >= units::InputFormat::V6;
-    parser.lines_before = (format >= units::InputFormat::V9).then_some(lines_before);
+    parser.lines_before = lines_before;
     parser
         .parse_all()
         .map_err(|error| parser.add_line_to_error(text, error))

@@ -50,8 +50,6 @@ pub(super) struct Parser<'a> {
     /// Whether extended patterns such as `@(a|b)` are enabled, by this script or an earlier
     /// command.
     pub(super) extglob: bool,
-    /// Whether a brace expansion beyond the limits is an error, instead of literal text.
-    pub(super) rejects_excess_braces: bool,
     /// The number of lines before the script, or `None` if its commands get no markers.
     pub(super) lines_before: Option<u64>,
     /// The indexes of the instructions that start a top-level line.
@@ -92,7 +90,6 @@ impl<'a> Parser<'a> {
             ends_with_backslash: false,
             line_starts: Vec::new(),
             extglob: text.contains("extglob"),
-            rejects_excess_braces: false,
             lines_before: None,
             marks: Vec::new(),
             piped: false,

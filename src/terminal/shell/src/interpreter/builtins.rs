@@ -120,9 +120,6 @@ impl Process {
             "shift" => self.shift_builtin(args),
             "alias" | "unalias" => self.alias_builtin(name, !flags.is_empty(), args),
             "let" => self.let_builtin(args, shared),
-            "command" | "type" | "hash" if shared.launch.legacy => {
-                self.run_legacy_lookup_builtin(name, &flags, args)
-            }
             "command" | "type" | "hash" | "which" => {
                 shared.flush_files(files);
                 self.run_lookup_builtin(name, &flags, args, files)
@@ -247,9 +244,8 @@ impl Process {
         let rest = words.iter().skip(if name_is_attached { 2 } else { 3 });
         let words: Vec<Vec<u8>> = words[..1].iter().chain(rest).cloned().collect();
         let mut work = programs::Work::new(files, &[], &[]);
-        work.input_format = shared.input_format;
         let outcome = programs::run_in(&mut work, &words);
-        if let Some(limit) = work.reached_limit.filter(|_| shared.reports_limits()) {
+        if let Some(limit) = work.reached_limit {
             self.stop_at_limit(limit, shared, files);
             return stderr_and_status(String::new(), self.status);
         }

@@ -1,6 +1,6 @@
 //! Stops a range deletion whose arguments came from an unset variable, as in
-//! `etcdctl del "${DIR%/}" --prefix`, which would delete every key. Since script version 9, it also
-//! stops the deletion of every key if the prefix came from any other empty expansion.
+//! `etcdctl del "${DIR%/}" --prefix`, which would delete every key. It also stops the deletion of every
+//! key if the prefix came from any other empty expansion.
 //!
 //! The guard follows expansions as they happen and inspects the request itself, so it depends
 //! neither on the shape of the command line nor on how the flags are spelled. Its state is not hashed.
@@ -13,7 +13,6 @@ use super::{
 use crate::grammar::{CommandWarning, Op, Redirect};
 use ctl::job::Effect;
 use etcd::api::{DeleteRangeRequest, Request, TxnRequest, request_op};
-use units::InputFormat;
 
 /// The exit status of a stopped command line, the same as for a line that the prompt rejects.
 const REJECTED_STATUS: i32 = 2;
@@ -204,7 +203,7 @@ impl Process {
         };
         let suspect = match &self.unset_uses.running {
             Some(unset @ Suspect::Unset(_)) => any_deletes(is_range).then(|| unset.clone()),
-            _ if shared.input_format < InputFormat::V9 || !any_deletes(is_whole_keyspace) => None,
+            _ if !any_deletes(is_whole_keyspace) => None,
             None if effects.iter().any(is_txn) => guard.last_empty.clone().map(Suspect::Empty),
             empty => empty.clone(),
         };

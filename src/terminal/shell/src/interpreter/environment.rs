@@ -61,10 +61,10 @@ impl Memory {
 
 impl Process {
     /// Returns the shell's memory as the current command sees it.
-    pub(super) fn memory_for_command(&self, legacy: bool) -> Memory {
+    pub(super) fn memory_for_command(&self) -> Memory {
         let mut memory = self.memory.clone();
         // A real shell inherits `PATH`, so it is exported without `export`.
-        if let Some(path) = self.memory.get("PATH").filter(|_| !legacy) {
+        if let Some(path) = self.memory.get("PATH") {
             memory.export("PATH", path.to_owned());
         }
         for name in &self.hidden_variables {

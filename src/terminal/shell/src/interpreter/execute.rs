@@ -169,7 +169,7 @@ impl Process {
             }
             Err(text) => {
                 self.print_error(text.trim_end(), shared, files);
-                let checked = !shared.launch.legacy && self.skips_errexit_check(to);
+                let checked = self.skips_errexit_check(to);
                 (self.status, self.pc) = (1, to);
                 if checked {
                     self.check_errexit(shared, files);
@@ -288,7 +288,7 @@ impl Process {
         if failed && state.errexit {
             match &mut trap {
                 // The trap runs once, and then the shell exits.
-                Some(text) if !shared.launch.legacy && self.memory.parse_script(text).is_ok() => {
+                Some(text) if self.memory.parse_script(text).is_ok() => {
                     self.memory.state.traps.remove("ERR");
                     *text = format!("{text}\nexit {}", self.status);
                 }

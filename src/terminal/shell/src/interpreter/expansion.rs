@@ -13,9 +13,9 @@ use crate::{
     grammar::{
         Field, FieldBuilder, Glob, Names, Quoting, RESOLVED_PARAMETER, ReplaceMode, evaluate,
     },
-    variables::{Variable, predefined_value, split_subscript},
+    variables::{Variable, split_subscript},
 };
-use units::{Arrange, Files, InputFormat};
+use units::{Arrange, Files};
 
 /// The field separators used when `IFS` is unset.
 const DEFAULT_IFS: &[u8] = b" \t\n";
@@ -51,7 +51,7 @@ impl Names for ArithmeticVariables<'_> {
 
     fn check_set(&mut self, name: &str) -> Result<(), String> {
         let memory = &self.process.memory;
-        let nounset = memory.state.nounset && !self.shared.launch.legacy;
+        let nounset = memory.state.nounset;
         // An unset element of an array that exists counts as 0.
         let name = split_subscript(name).0;
         if nounset && !memory.variables.contains_key(name) && !memory.has_value(name) {
@@ -84,13 +84,13 @@ impl ArithmeticVariables<'_> {
 
 /// Advances the RNG if `name` has just been expanded to a random number.
 fn consume_if_random(name: &str, shared: &mut SharedState) {
-    if name == "RANDOM" || (name == "SRANDOM" && shared.input_format >= InputFormat::V9) {
+    if name == "RANDOM" || name == "SRANDOM" {
         shared.rng.next_u64();
     }
 }
 
 impl Process {
-    /// Returns the value of a special variable or of one of its elements, since script version 9.
+    /// Returns the value of a special variable or of one of its elements.
     pub(super) fn special_element(&self, name: &str, shared: &SharedState) -> Option<String> {
         let name = self.memory.resolve_nameref(name);
         let (name, key) = split_subscript(&name);
@@ -103,17 +103,9 @@ impl Process {
     /// Returns the value of a variable, including those that the shell provides, such as `RANDOM`
     /// and `SECONDS`. Returns `None` if it is unset.
     pub(super) fn variable_value(&self, name: &str, shared: &SharedState) -> Option<String> {
-        let has_special_variables = shared.input_format >= InputFormat::V9;
         let seconds = shared.launch.unix.since(shared.launch.began).0 / 1_000_000;
         if let Some(line) = name.strip_prefix("LINENO+") {
-            let line: u64 = line.parse().unwrap_or_default();
-            // Since script version 9, the parser has added the earlier lines.
-            let lines_before = if has_special_variables {
-                0
-            } else {
-                self.memory.line
-            };
-            return Some((lines_before + line).to_string());
+            return Some(line.to_owned());
         }
         if let Some(value) = self.special_element(name, shared) {
             return Some(value);
@@ -135,8 +127,7 @@ impl Process {
                 let from = text.parse::<u64>().unwrap_or_default();
                 Some(from.saturating_add(since).to_string())
             }
-            (_, Some(text)) => Some(text.to_owned()),
-            (_, None) => predefined_value(name, seconds).filter(|_| !has_special_variables),
+            (_, text) => text.map(str::to_owned),
         }
     }
 
@@ -215,7 +206,7 @@ impl Process {
                 continue;
             }
             let has_shopt = |name: &str| state.shopt_overrides.contains(name);
-            let found = expand_glob(&field, files, &has_shopt, state.input_format);
+            let found = expand_glob(&field, files, &has_shopt);
             if found.is_empty() && !has_shopt("nullglob") {
                 words.push(field.text);
             } else {
@@ -319,7 +310,7 @@ impl Process {
 
     /// Ends the script and returns `true` if a parameter is unset under `set -u`.
     fn exit_if_unbound(&mut self, name: &str, shared: &mut SharedState, files: &mut Files) -> bool {
-        let nounset = self.memory.state.nounset && !shared.launch.legacy;
+        let nounset = self.memory.state.nounset;
         let unbound = nounset && self.parameter_value(name, shared).is_none();
         if unbound {
             self.exit_with_error(&format!("{name}: unbound variable"), 1, shared, files);
@@ -428,8 +419,7 @@ impl Process {
             text => text,
         };
         let name = self.resolve_parameter_name(name);
-        let status = if shared.launch.legacy { 127 } else { 1 };
-        self.exit_with_error(&format!("{name}: {text}"), status, shared, files);
+        self.exit_with_error(&format!("{name}: {text}"), 1, shared, files);
     }
 
     /// Expands `${!x[@]}`, or `${!x[*]}` if `separate` is false.
@@ -537,9 +527,7 @@ impl Process {
             None if self.exit_if_unbound(&name, shared, files) => return,
             None => vec![self.parameter_value(&name, shared).unwrap_or_default()],
         };
-        if shared.input_format >= InputFormat::V9 {
-            consume_if_random(&name, shared);
-        }
+        consume_if_random(&name, shared);
         if matches!(kind, TransformKind::Slice(_)) && matches!(name.as_str(), "@" | "*") {
             // In `${@:offset}`, offset 0 is `$0` and the arguments start at 1.
             values.splice(0..0, self.parameter_value("0", shared));
@@ -574,22 +562,15 @@ impl Process {
         kind: TransformKind,
         shared: &mut SharedState,
     ) -> Result<ValueTransform, String> {
-        let format = self.memory.state.input_format;
         Ok(match kind {
-            TransformKind::Trim(ends) => {
-                ValueTransform::Trim(Glob::in_format(&self.pop_field(), format), ends)
-            }
+            TransformKind::Trim(ends) => ValueTransform::Trim(Glob::new(&self.pop_field()), ends),
             TransformKind::Replace(mode) => {
                 let replacement = self.pop_text();
-                ValueTransform::Replace(
-                    Glob::in_format(&self.pop_field(), format),
-                    mode,
-                    replacement,
-                )
+                ValueTransform::Replace(Glob::new(&self.pop_field()), mode, replacement)
             }
             TransformKind::ChangeCase(flags) => {
                 let pattern = self.pop_field();
-                let pattern = (!pattern.text.is_empty()).then(|| Glob::in_format(&pattern, format));
+                let pattern = (!pattern.text.is_empty()).then(|| Glob::new(&pattern));
                 ValueTransform::ChangeCase(pattern, flags)
             }
             TransformKind::Slice(has_length) => {
@@ -625,12 +606,7 @@ fn collect_directories(prefix: Vec<u8>, files: &Files, found: &mut Vec<Vec<u8>>)
 
 /// Returns the sorted paths that match a glob pattern. `has_shopt` tells whether a `shopt` option
 /// is enabled.
-fn expand_glob(
-    field: &Field,
-    files: &Files,
-    has_shopt: &dyn Fn(&str) -> bool,
-    format: InputFormat,
-) -> Vec<Vec<u8>> {
+fn expand_glob(field: &Field, files: &Files, has_shopt: &dyn Fn(&str) -> bool) -> Vec<Vec<u8>> {
     let (mut found, mut from) = (vec![Vec::new()], 0);
     let parts: Vec<&[u8]> = field.text.split(|byte| *byte == b'/').collect();
     for (index, part) in parts.iter().enumerate() {
@@ -660,7 +636,7 @@ fn expand_glob(
             for name in files.list(directory).unwrap_or_default() {
                 let hidden =
                     !has_shopt("dotglob") && name.starts_with(b".") && !part.starts_with(b".");
-                if !hidden && glob_matches(&pattern, &name, has_shopt("nocaseglob"), format) {
+                if !hidden && glob_matches(&pattern, &name, has_shopt("nocaseglob")) {
                     next.push([&prefix, &name[..], slash].concat());
                 }
             }

@@ -1,4 +1,4 @@
-//! The environment that `sudo`, `ssh` and `docker exec` give their command, since script version 9.
+//! The environment that `sudo`, `ssh` and `docker exec` give their command.
 //! Unlike `nohup` or `time`, they do not pass on the caller's variables.
 
 use super::{ShellNotice, builtins::to_string_lossy, process::Process, shared::SharedState};
@@ -121,7 +121,7 @@ impl Process {
         };
         let own = assignments.split_off(inherited);
         let (kept, mut dropped): (Vec<_>, Vec<_>) = self
-            .memory_for_command(false)
+            .memory_for_command()
             .environment(std::mem::take(assignments))
             .into_iter()
             .partition(|(name, _)| requested.contains(name) || is_locale_variable(name));

@@ -9,14 +9,9 @@ use super::{
 };
 use ctl::job::{Event, Output};
 use programs::Limit;
-use units::{Files, InputFormat};
+use units::Files;
 
 impl SharedState {
-    /// Whether limits are reported. Inputs from before script version 6 go on with the wrong result.
-    pub(super) fn reports_limits(&self) -> bool {
-        self.input_format >= InputFormat::V6
-    }
-
     /// Returns the limit at which `source` was cut off, if `event` is its end.
     pub(super) fn limit_at_end_of(&self, source: InputSource, event: &Event) -> Option<Limit> {
         match (source, event) {
@@ -26,10 +21,7 @@ impl SharedState {
     }
 
     pub(super) fn limit_of_pipe(&self, pipe: u32) -> Option<Limit> {
-        self.pipes
-            .get(&pipe)?
-            .limit
-            .filter(|_| self.reports_limits())
+        self.pipes.get(&pipe)?.limit
     }
 }
 
@@ -44,7 +36,7 @@ impl Process {
             return false;
         };
         let reached = work.job.context.reached_limit.take();
-        let Some(limit) = reached.filter(|_| shared.reports_limits()) else {
+        let Some(limit) = reached else {
             return false;
         };
         if let OutputTarget::Pipe(pipe) = work.streams.outputs[0]

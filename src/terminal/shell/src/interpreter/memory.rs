@@ -3,14 +3,12 @@
 
 use std::{borrow::Cow, collections::BTreeSet, sync::Arc};
 
-use super::{
-    legacy::program_name_from_path, shared::SavedDescriptor, special_variables::ShellInfo,
-};
+use super::{shared::SavedDescriptor, special_variables::ShellInfo};
 use crate::{
-    grammar::{Code, Field, Glob, ParseError, parse_script_in_format},
-    variables::{Variable, predefined_value, split_subscript},
+    grammar::{Code, Field, Glob, ParseError, parse_for_running},
+    variables::{Variable, split_subscript},
 };
-use units::{Files, InputFormat, Map, Set, StateHash};
+use units::{Map, Set, StateHash};
 
 /// A shell function: the compiled script that defines it and the index of its first op.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,8 +66,6 @@ pub struct InterpreterState {
     /// The exit statuses of background jobs started by earlier command lines, by PID.
     pub(super) exit_statuses: Map<u64, i32>,
     pub(super) shell: ShellInfo,
-    /// The format of the input that is being run. The session sets it for each command line.
-    pub input_format: InputFormat,
 }
 
 /// The maximum number of background jobs, and of their exit statuses, retained for `wait`.
@@ -80,21 +76,13 @@ impl InterpreterState {
         self.functions.contains_key(name) || self.aliases.contains_key(name)
     }
 
-    /// Returns the state of a new shell that runs inputs of the same format.
-    pub(super) fn initial(&self) -> Self {
-        Self {
-            input_format: self.input_format,
-            ..Self::default()
-        }
-    }
-
     /// Returns whether no command has changed the state.
     pub fn is_initial(&self) -> bool {
         let shell = self.shell.clone();
         *self
             == Self {
                 shell,
-                ..self.initial()
+                ..Self::default()
             }
     }
 
@@ -105,7 +93,7 @@ impl InterpreterState {
             is_root,
             shell: self.shell.for_new_process(),
             working_directory: Arc::clone(&self.working_directory),
-            ..self.initial()
+            ..Self::default()
         }
     }
 
@@ -115,7 +103,6 @@ impl InterpreterState {
         let is_new = self.jobs.contains(&pid) && self.exit_statuses.insert(pid, status).is_none();
         if self.exit_statuses.len() > MAX_TRACKED_JOBS
             && let Some((oldest, _)) = self.exit_statuses.pop_first()
-            && self.input_format >= InputFormat::V6
         {
             self.forget_job(oldest);
         }
@@ -127,25 +114,19 @@ impl InterpreterState {
         self.last_background_pid = Some(pid);
         self.jobs.push(pid);
         self.job_titles.insert(pid, title.to_owned());
-        // Since version 6, a job is forgotten only together with its exit status.
-        if self.jobs.len() > MAX_TRACKED_JOBS && self.input_format < InputFormat::V6 {
-            self.forget_job(self.jobs[0]);
-        }
     }
 
     /// Sets `$!` to the PID of a process substitution, so that `wait` accepts it. It has no title,
     /// because it is not a job.
     pub(super) fn add_process_substitution(&mut self, pid: u64) {
-        if self.input_format >= InputFormat::V9 {
-            self.last_background_pid = Some(pid);
-            self.jobs.push(pid);
-        }
+        self.last_background_pid = Some(pid);
+        self.jobs.push(pid);
     }
 
     /// Returns the PIDs of the jobs that haven't been waited for, without process substitutions.
     pub(super) fn listed_jobs(&self) -> Vec<u64> {
         let jobs = self.jobs.iter().copied();
-        jobs.filter(|job| self.input_format < InputFormat::V9 || self.job_titles.contains_key(job))
+        jobs.filter(|job| self.job_titles.contains_key(job))
             .collect()
     }
 
@@ -231,8 +212,7 @@ pub struct Memory {
     pub line: u64,
 }
 
-/// The number of `declare -n` references that are followed before looking for a cycle. Before script
-/// version 6, a chain ends there.
+/// The number of `declare -n` references that are followed before looking for a cycle.
 const UNCHECKED_NAMEREF_DEPTH: usize = 10;
 
 impl Memory {
@@ -243,10 +223,7 @@ impl Memory {
         let mut visited = BTreeSet::new();
         for depth in 0.. {
             let (base_name, key) = split_subscript(&name);
-            if depth >= UNCHECKED_NAMEREF_DEPTH
-                && (self.state.input_format < InputFormat::V6
-                    || !visited.insert(base_name.to_owned()))
-            {
+            if depth >= UNCHECKED_NAMEREF_DEPTH && !visited.insert(base_name.to_owned()) {
                 break;
             }
             let target = self
@@ -268,7 +245,6 @@ impl Memory {
             pattern,
             text,
             self.state.shopt_overrides.contains("nocasematch"),
-            self.state.input_format,
         )
     }
 
@@ -322,13 +298,7 @@ impl Memory {
         lines_before: u64,
     ) -> Result<Code, ParseError> {
         let extended = self.state.shopt_overrides.contains("extglob");
-        parse_script_in_format(
-            text,
-            &self.state.aliases,
-            extended,
-            self.state.input_format,
-            lines_before,
-        )
+        parse_for_running(text, &self.state.aliases, extended, lines_before)
     }
 
     /// Whether `name` names a builtin, a function or an alias.
@@ -336,28 +306,12 @@ impl Memory {
         super::is_builtin(name) || self.state.has_function_or_alias(name)
     }
 
-    /// Returns whether `path` names an existing file or a simulated program. This is the old
-    /// lookup, kept for sessions saved in file format versions 1 to 4.
-    pub fn legacy_path_exists(&self, path: &str, files: &Files) -> bool {
-        let directory = String::from_utf8_lossy(&self.state.working_directory);
-        let needs_no_prefix = path.starts_with('/') || directory.is_empty();
-        let full_path = if needs_no_prefix {
-            path.to_owned()
-        } else {
-            format!("{directory}/{path}")
-        };
-        files.exists(full_path.as_bytes()) || program_name_from_path(path).is_some()
-    }
-
     /// Whether a variable has a value, either assigned or provided by the shell itself.
     pub fn has_value(&self, name: &str) -> bool {
         let is_dynamic = ["LINENO", "RANDOM"]
             .iter()
             .any(|prefix| name.starts_with(prefix));
-        let is_provided = match self.state.input_format >= InputFormat::V9 {
-            true => self.is_special(split_subscript(name).0),
-            false => predefined_value(name, 0).is_some(),
-        };
+        let is_provided = self.is_special(split_subscript(name).0);
         is_dynamic || is_provided || self.get(name).is_some()
     }
 
@@ -398,18 +352,13 @@ impl Memory {
 }
 
 /// Whether `text` matches a glob pattern, optionally ignoring ASCII case.
-pub(super) fn glob_matches(
-    pattern: &Field,
-    text: &[u8],
-    ignore_case: bool,
-    format: InputFormat,
-) -> bool {
+pub(super) fn glob_matches(pattern: &Field, text: &[u8], ignore_case: bool) -> bool {
     if !ignore_case {
-        return Glob::in_format(pattern, format).matches(text);
+        return Glob::new(pattern).matches(text);
     }
     let pattern = Field {
         text: pattern.text.to_ascii_lowercase(),
         signs: pattern.signs.clone(),
     };
-    Glob::in_format(&pattern, format).matches(&text.to_ascii_lowercase())
+    Glob::new(&pattern).matches(&text.to_ascii_lowercase())
 }

@@ -16,7 +16,6 @@ mod expansion;
 mod jobs;
 mod lasting_pipes;
 mod launcher_environment;
-mod legacy;
 mod limits;
 mod lookup;
 mod memory;
@@ -53,7 +52,7 @@ use delete_guard::DeleteGuard;
 use etcd::api::Response;
 use process::{MAX_EXPANSION_BYTES, Process, ProcessState};
 use shared::{OutputTarget, SavedDescriptor, SharedState};
-use units::{DEFAULT_WORKING_DIR, Files, InputFormat, Micros, StateHash};
+use units::{DEFAULT_WORKING_DIR, Files, Micros, StateHash};
 
 /// The maximum number of steps that a script executes in response to one event before it yields.
 const MAX_STEPS_PER_EVENT: u32 = 20_000;
@@ -101,8 +100,7 @@ pub struct Interpreter {
     ended_by_error: bool,
     /// Whether other command lines of the same shell are running in the background.
     has_other_scripts: bool,
-    /// The number of simulator commands that have completed at this instant, or before script
-    /// version 6, since the last event.
+    /// The number of simulator commands that have completed at this instant.
     sim_command_count: u32,
     /// The number of steps that the script has executed.
     step_count: u64,
@@ -163,14 +161,11 @@ impl Interpreter {
         } = options;
         let mut shared = SharedState::new(launch, run);
         shared.delete_guard = guard;
-        shared.input_format = memory.state.input_format;
         shared.share_seed = code.is_pipeline();
         let mut main_process = Process::new(MAIN_PROCESS_ID, Arc::new(code), 0, memory);
         main_process.status = status;
-        if shared.input_format >= InputFormat::V9 {
-            let started_at = &mut main_process.memory.state.shell.started_at;
-            started_at.get_or_insert(shared.launch.unix);
-        }
+        let started_at = &mut main_process.memory.state.shell.started_at;
+        started_at.get_or_insert(shared.launch.unix);
         let saved_streams = std::mem::take(&mut main_process.memory.state.saved_streams);
         main_process.streams = shared.restore_streams(&saved_streams, files);
         let mut script = Self {
@@ -191,8 +186,7 @@ impl Interpreter {
 
     /// Sets the current wall-clock time, in microseconds since the Unix epoch.
     pub const fn set_clock(&mut self, unix: Micros) {
-        let counts_per_instant = self.shared.input_format as u8 >= InputFormat::V6 as u8;
-        if counts_per_instant && unix.0 != self.shared.launch.unix.0 {
+        if unix.0 != self.shared.launch.unix.0 {
             self.sim_command_count = 0;
         }
         self.shared.launch.unix = unix;
@@ -201,11 +195,7 @@ impl Interpreter {
     /// Handles one event, runs the script until it blocks or yields, and returns the resulting
     /// effects.
     pub fn step(&mut self, event: Event, files: &mut Files) -> Vec<Effect> {
-        self.sim_command_count = if self.shared.input_format < InputFormat::V6 {
-            0
-        } else {
-            self.sim_command_count.next_multiple_of(SIM_EVENT_WEIGHT)
-        };
+        self.sim_command_count = self.sim_command_count.next_multiple_of(SIM_EVENT_WEIGHT);
         match event {
             Event::Signal(Signal::Kill) => self.kill_go_program(files),
             Event::Signal(signal) => self.deliver_terminal_signal(signal, files),
@@ -330,7 +320,7 @@ impl Interpreter {
                 progressed |= self.poll_process(index, files, &mut steps_left);
             }
             // Real programs write in large blocks, so a `>(…)` runs only when its writer waits.
-            if !progressed && self.shared.input_format >= InputFormat::V8 {
+            if !progressed {
                 for process in &mut self.processes {
                     progressed |= process.forward_output_substitutions(&mut self.shared, files);
                 }
@@ -402,10 +392,7 @@ impl Interpreter {
     /// Removes exited processes and records their statuses. Returns `true` if any was removed.
     fn reap_exited_processes(&mut self) -> bool {
         // A parent must get the chance to see a new status before it is forgotten.
-        let keeps_awaited_statuses = self.shared.input_format >= InputFormat::V6;
-        if keeps_awaited_statuses {
-            jobs::forget_old_jobs(&mut self.processes, &mut self.shared);
-        }
+        jobs::forget_old_jobs(&mut self.processes, &mut self.shared);
         let processes = std::mem::take(&mut self.processes);
         let count = processes.len();
         for process in processes {
@@ -415,7 +402,7 @@ impl Interpreter {
             };
             if process.id == MAIN_PROCESS_ID {
                 // Under `set -e`, an expansion error ends even an interactive bash.
-                let errexit = process.memory.state.errexit && !self.shared.launch.legacy;
+                let errexit = process.memory.state.errexit;
                 let mut memory = process.memory;
                 memory.state.saved_streams = self.shared.save_streams(&process.streams);
                 (self.pending_exit_code, self.terminated_early) =
@@ -430,9 +417,6 @@ impl Interpreter {
             } else {
                 self.shared.exit_statuses.insert(process.id, status);
             }
-        }
-        while !keeps_awaited_statuses && self.shared.exit_statuses.len() > MAX_EXIT_STATUSES {
-            self.shared.exit_statuses.pop_first();
         }
         self.processes.len() < count
     }

@@ -1,8 +1,7 @@
 //! Notices about a command that differs from what its author may expect. The session words and
-//! translates them. Inputs before script version 9 get none.
+//! translates them.
 
 use super::{Interpreter, shared::SharedState};
-use units::InputFormat;
 
 /// The maximum number of different notices for one command line.
 const MAX_NOTICES: usize = 20;
@@ -33,8 +32,7 @@ impl SharedState {
     /// Queues a notice, unless this command line has already caused it.
     pub(super) fn notify(&mut self, notice: ShellNotice) {
         let all = &mut self.notices.all;
-        if self.input_format >= InputFormat::V9 && all.len() < MAX_NOTICES && !all.contains(&notice)
-        {
+        if all.len() < MAX_NOTICES && !all.contains(&notice) {
             all.push(notice);
         }
     }

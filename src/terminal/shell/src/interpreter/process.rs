@@ -66,7 +66,7 @@ pub(super) struct Process {
     pub(super) time_starts: Vec<Micros>,
     pub(super) memory: Memory,
     pub(super) position: Position,
-    /// The `ETCD_*` variables of the latest `etcd` command, since script version 9.
+    /// The `ETCD_*` variables of the latest `etcd` command.
     pub(super) etcd_environment: Vec<(String, String)>,
     pub(super) unset_uses: UnsetUses,
     /// The nesting depth of `$(…)` and `eval` inherited from the parent process, used for the
@@ -391,7 +391,7 @@ impl Process {
         shared: &mut SharedState,
         files: &mut Files,
     ) {
-        if self.memory.state.errexit && !shared.launch.legacy {
+        if self.memory.state.errexit {
             return self.exit_with_error(message, 1, shared, files);
         }
         self.print_error(message, shared, files);

@@ -7,7 +7,7 @@ use super::{
     shared::{Descriptor, InputSource, OutputTarget, Pipe, SharedState, Streams},
 };
 use crate::grammar::{MAX_FILE_DESCRIPTORS, NAMED_DESCRIPTOR, Redirect};
-use units::{Files, InputFormat};
+use units::Files;
 
 /// The number of bytes that a redirection from `/dev/urandom` or `/dev/zero` yields before end of file.
 const DEVICE_BYTES: usize = 64 * 1024;
@@ -123,9 +123,7 @@ impl Process {
                 let random_words = (0..DEVICE_BYTES / 8).map(|_| shared.rng.next_u64());
                 endless_pipe(random_words.flat_map(u64::to_le_bytes).collect())
             }
-            b"/dev/zero" if shared.input_format >= InputFormat::V8 => {
-                endless_pipe(vec![0; DEVICE_BYTES])
-            }
+            b"/dev/zero" => endless_pipe(vec![0; DEVICE_BYTES]),
             _ => {
                 shared.flush_files(files);
                 let bytes = files
@@ -151,8 +149,7 @@ impl Process {
         let path_of = |fd: usize| format!("{DEV_FD_PREFIX}{fd}");
         let highest = 63_usize.saturating_sub(self.substitution_files.len());
         // Another process may still be writing to its own `>(…)`.
-        let is_free =
-            |path: &String| shared.input_format < InputFormat::V8 || !files.exists(path.as_bytes());
+        let is_free = |path: &String| !files.exists(path.as_bytes());
         let path = (0..=highest)
             .rev()
             .map(path_of)

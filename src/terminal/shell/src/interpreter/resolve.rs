@@ -9,13 +9,12 @@ use super::{
     launcher_environment::split_sudo_options,
     lookup::BASH_BUILTINS,
     process::Process,
-    run::quote_if_needed,
     shared::{OutputTarget, SharedState, Streams},
     system_tools::{is_sudo_for_root, opens_root_shell},
 };
 use crate::{grammar::is_assignment, known, variables::parse_assignment, wrapper};
 use ctl::job::{Effect, Output};
-use units::{Entry, Files, InputFormat};
+use units::{Entry, Files};
 
 /// The kinds of command that the first word of a command line may resolve to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -126,11 +125,6 @@ pub(super) fn check_command_can_start(
     }
 }
 
-/// Whether a shell would read `word` as itself.
-fn is_plain_word(word: &[u8]) -> bool {
-    quote_if_needed(word).as_bytes() == word
-}
-
 /// Removes one launcher, such as `env A=1`, `command`, `sudo` or `docker exec NAME`, from the front
 /// of a command, and collects the variables that it sets. Returns whether there was one.
 pub(super) fn strip_launcher(
@@ -217,7 +211,7 @@ impl Process {
             }
             let is_builtin = super::is_builtin(&name) || BASH_BUILTINS.contains(&name.as_str());
             if scope == LookupScope::Programs || !is_builtin {
-                self.memory_for_command(false)
+                self.memory_for_command()
                     .resolve_in_path(words, assignments, files);
                 name = to_string_lossy(&words[0]);
             }
@@ -243,12 +237,11 @@ impl Process {
             if let Some(count) = json_tool_word_count(&name, words) {
                 words.splice(..count, [programs::JSON_TOOL.into()]);
             }
-            let resets_environment = shared.input_format >= InputFormat::V9;
-            if resets_environment && matches!(name.as_str(), "sudo" | "doas") {
+            if matches!(name.as_str(), "sudo" | "doas") {
                 split_sudo_options(words);
             }
             let runs_as_root = is_sudo_for_root(words);
-            let may_launch = resets_environment && wrapper::may_be_wrapper(&name, "exec");
+            let may_launch = wrapper::may_be_wrapper(&name, "exec");
             let before = may_launch.then(|| (words.clone(), assignments.len()));
             if opens_root_shell(words) || !strip_launcher(words, assignments) {
                 return Ok(scope);
@@ -258,16 +251,12 @@ impl Process {
                 shared.flush_files(files);
                 self.reset_environment((launcher, words), (assignments, inherited), shared, files);
             }
-            if shared.input_format >= InputFormat::V8 {
-                self.is_root_command |= runs_as_root;
-                files.set_root(files.is_root() || runs_as_root);
-                if name == "ssh" && resets_environment {
-                    // The remote shell starts in the home directory.
-                    let script = [b"cd; ".to_vec(), words.join(&b' ')].concat();
-                    *words = vec![b"bash".to_vec(), b"-c".to_vec(), script];
-                } else if name == "ssh" && !words.iter().all(|word| is_plain_word(word)) {
-                    *words = vec![b"bash".to_vec(), b"-c".to_vec(), words.join(&b' ')];
-                }
+            self.is_root_command |= runs_as_root;
+            files.set_root(files.is_root() || runs_as_root);
+            if name == "ssh" {
+                // The remote shell starts in the home directory.
+                let script = [b"cd; ".to_vec(), words.join(&b' ')].concat();
+                *words = vec![b"bash".to_vec(), b"-c".to_vec(), script];
             }
             // `ssh` passes its command to a shell.
             scope = match name.as_str() {

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use super::{
     ShellNotice,
     builtins::to_string_lossy,
-    legacy,
     lookup::make_executable_test_pass_for_simulated_programs,
     memory::Memory,
     options::BUILTIN_TOOLS,
@@ -17,11 +16,11 @@ use super::{
 use crate::{
     grammar::{Code, Op},
     known,
-    variables::{predefined_value, single_quote, split_subscript},
+    variables::{single_quote, split_subscript},
     wrapper,
 };
 use ctl::job::{Effect, Event, Launch, Output, Signal};
-use units::{Files, InputFormat};
+use units::Files;
 
 /// Programs that never read files, so buffered file output needn't be flushed before they run.
 const PROGRAMS_WITHOUT_FILE_ACCESS: [&[u8]; 6] =
@@ -35,10 +34,6 @@ pub(super) fn check_child_command_can_start(
     files: &mut Files,
 ) -> Result<(), String> {
     let program = words.first().map_or(&b""[..], Vec::as_slice);
-    if shared.launch.legacy {
-        let found = legacy::is_program(program).then_some(());
-        return found.ok_or_else(|| programs::not_found_error(program));
-    }
     shared.flush_files(files);
     let name = to_string_lossy(program);
     match find_executable(words, files) {
@@ -62,8 +57,6 @@ pub(super) fn new_child_process(
         return Err(reason);
     }
     let mut memory = Memory::default();
-    // Before script version 9, such a process always had the rules of version 8.
-    memory.state.input_format = shared.input_format.max(InputFormat::V8);
     for (name, value) in environment {
         memory.export(&name, value);
     }
@@ -119,12 +112,10 @@ impl Process {
         let mut words = self.pop_expanded_words(files);
         let mut assignments = std::mem::take(&mut self.assignments);
         self.hidden_variables.clear();
-        if shared.input_format >= InputFormat::V9 {
-            let last = words.last().map(|word| to_string_lossy(word));
-            self.memory.state.shell.last_argument = last.unwrap_or_default();
-            for (name, _) in &assignments {
-                shared.report_if_ignored(name);
-            }
+        let last = words.last().map(|word| to_string_lossy(word));
+        self.memory.state.shell.last_argument = last.unwrap_or_default();
+        for (name, _) in &assignments {
+            shared.report_if_ignored(name);
         }
         let substitution_status = self.substitution_status.take();
         let streams = match self.apply_redirections(shared, files) {
@@ -141,34 +132,20 @@ impl Process {
             return;
         }
         let is_exec = words.len() > 1 && words[0] == b"exec" && !words[1].starts_with(b"-");
-        let legacy = shared.launch.legacy;
-        if legacy {
-            self.legacy_strip_launchers(&mut words, &mut assignments);
-        }
         self.print_xtrace(|| format_command(&words), shared, files);
         if is_exec {
             // `exec` replaces the shell, so no further command runs after this one.
             (self.pc, self.terminated_early) = (self.code.ops.len(), true);
             self.frames.clear();
         }
-        let scope = if legacy {
-            let is_path = words[0].contains(&b'/');
-            if is_path && !self.legacy_resolve_path(&mut words, streams, shared, files) {
-                return;
-            }
-            LookupScope::All
-        } else {
-            match self.resolve_command(&mut words, &mut assignments, shared, files) {
-                Ok(scope) => scope,
-                Err(failure) => return self.report_start_failure(failure, streams, shared, files),
-            }
+        let scope = match self.resolve_command(&mut words, &mut assignments, shared, files) {
+            Ok(scope) => scope,
+            Err(failure) => return self.report_start_failure(failure, streams, shared, files),
         };
         let name = to_string_lossy(&words[0]);
         if matches!(name.as_str(), "test" | "[") {
             self.resolve_tests_needing_shell_state(&mut words, streams, shared);
-            if !legacy {
-                make_executable_test_pass_for_simulated_programs(&mut words, files);
-            }
+            make_executable_test_pass_for_simulated_programs(&mut words, files);
         }
         let function = self.memory.state.functions.get(&name);
         if let Some(function) = function.filter(|_| scope == LookupScope::All).cloned() {
@@ -190,16 +167,13 @@ impl Process {
                 self.make_local(&name);
                 self.set_variable(&name, value, shared, files);
             }
-        } else if super::is_builtin(&name)
-            || (!legacy && BUILTIN_TOOLS.iter().any(|tool| tool.0 == name))
-        {
+        } else if super::is_builtin(&name) || BUILTIN_TOOLS.iter().any(|tool| tool.0 == name) {
             self.run_builtin(&name, &words, assignments, streams, shared, files);
-        } else if !legacy && known::PLAIN_LAUNCHERS.contains(&name.as_str()) {
+        } else if known::PLAIN_LAUNCHERS.contains(&name.as_str()) {
             self.status = 125;
             let text = format!("{name}: missing operand\n");
             self.print(streams.outputs[1], text, shared, files);
         } else if let [_, option, ..] = words.as_slice()
-            && !legacy
             && name == "env"
             && option != b"--help"
             && option != b"--version"
@@ -304,18 +278,10 @@ impl Process {
         let is_node_program =
             known::is_kubernetes_node_program(&name) && files.is_dir(etcd::tls::PKI.as_bytes());
         if is_node_program || known::is_sim_command(&words) {
-            if name == "etcd" && shared.input_format >= InputFormat::V9 {
-                self.etcd_environment = self.memory_for_command(false).environment(assignments);
+            if name == "etcd" {
+                self.etcd_environment = self.memory_for_command().environment(assignments);
                 self.etcd_environment
                     .retain(|(name, _)| name.starts_with("ETCD_"));
-            } else if name == "etcd" {
-                words.splice(
-                    1..1,
-                    known::etcd_flags_from_environment(
-                        self.memory_for_command(shared.launch.legacy)
-                            .environment(assignments),
-                    ),
-                );
             }
             let words = words.iter().map(|word| to_string_lossy(word)).collect();
             self.state = ProcessState::SimCommand(words, streams, false);
@@ -331,9 +297,7 @@ impl Process {
         if !PROGRAMS_WITHOUT_FILE_ACCESS.contains(&words[0].as_slice()) {
             shared.flush_files(files);
         }
-        let mut environment = self
-            .memory_for_command(shared.launch.legacy)
-            .environment(assignments);
+        let mut environment = self.memory_for_command().environment(assignments);
         if matches!(name.as_str(), "etcdctl" | "etcdutl" | "curl")
             && let Some(path) = wrapper::strip_unavailable_tls(&mut words, &mut environment, files)
         {
@@ -361,8 +325,8 @@ impl Process {
             .effects
             .extend(Effect::program_started(&launch.words));
         // The line may call a function that runs many programs, which must not all pick the same endpoint.
-        shared.share_seed &= shared.input_format < units::InputFormat::V9;
-        let (job, effects) = crate::start_job_in_format(launch, shared.input_format, files);
+        shared.share_seed = false;
+        let (job, effects) = crate::start_job(launch, files);
         shared.has_printed_help |= job.context.has_printed_help();
         self.state = ProcessState::RunningJob(Box::new(ActiveJob {
             job,
@@ -418,16 +382,11 @@ impl Process {
                     mut words,
                     environment,
                 } => {
-                    if !shared.launch.legacy {
-                        self.memory.resolve_in_path(&mut words, &environment, files);
-                    }
+                    self.memory.resolve_in_path(&mut words, &environment, files);
                     let found = check_child_command_can_start(&words, shared, files);
                     match found.and_then(|()| new_child_process(words, environment, shared)) {
                         Ok(mut child) => {
-                            if !shared.launch.legacy {
-                                child.memory.state =
-                                    self.memory.state.for_new_process(files.is_root());
-                            }
+                            child.memory.state = self.memory.state.for_new_process(files.is_root());
                             child.background = background;
                             child
                                 .unset_uses
@@ -527,10 +486,7 @@ impl Process {
         let variable = self.variable(base_name, shared);
         match key {
             Some("@" | "*") => variable.is_some_and(|variable| !variable.entries().is_empty()),
-            _ if shared.input_format >= InputFormat::V9 => {
-                self.variable_value(name, shared).is_some()
-            }
-            _ => self.memory.get(name).is_some() || predefined_value(name, 0).is_some(),
+            _ => self.variable_value(name, shared).is_some(),
         }
     }
 
@@ -564,10 +520,8 @@ impl Process {
         shared: &mut SharedState,
     ) -> Result<bool, String> {
         // Each operand is an expression of its own, so an empty one is 0.
-        if shared.input_format >= InputFormat::V9 {
-            left = self.evaluate_arithmetic(&left, shared)?.to_string();
-            right = self.evaluate_arithmetic(&right, shared)?.to_string();
-        }
+        left = self.evaluate_arithmetic(&left, shared)?.to_string();
+        right = self.evaluate_arithmetic(&right, shared)?.to_string();
         let result = self.evaluate_arithmetic(&format!("({left}) {operator} ({right})"), shared)?;
         Ok(result != 0)
     }
@@ -605,9 +559,7 @@ impl Process {
             _ => {
                 let mut words = vec![b"test".to_vec()];
                 words.extend(fields.into_iter().map(|field| field.text));
-                if !shared.launch.legacy {
-                    make_executable_test_pass_for_simulated_programs(&mut words, files);
-                }
+                make_executable_test_pass_for_simulated_programs(&mut words, files);
                 let outcome = programs::run_with_input(files, &words, &[], &[]);
                 self.print(self.streams.outputs[1], outcome.err, shared, files);
                 self.status = outcome.status;

@@ -250,10 +250,9 @@ pub(super) struct SharedState {
     pub(super) notices: Notices,
     /// Whether a foreground process was stopped, so that the others must end too.
     pub(super) must_end_line: bool,
-    pub(super) input_format: units::InputFormat,
     pub(super) rng: Rng,
-    /// Whether every program gets the command line's RNG seed instead of a fresh one. Set for a
-    /// single command or a plain pipeline.
+    /// Whether the next program gets the command line's RNG seed instead of a fresh one. Set for the first
+    /// program of a single command or a plain pipeline.
     pub(super) share_seed: bool,
     /// The number of live processes at the start of the current scheduling round.
     pub(super) process_count: usize,
@@ -366,7 +365,6 @@ impl SharedState {
             delete_guard: None,
             notices: Notices::default(),
             must_end_line: false,
-            input_format: units::InputFormat::default(),
             share_seed: false,
             launch,
             process_count: 1,
@@ -577,14 +575,11 @@ impl SharedState {
         self.routes.ids.retain(|number, _| number.0 != process);
     }
 
-    /// Cancels the unanswered calls of a process whose program has ended, and forgets its IDs. Before
-    /// script version 9, the calls went on until the whole command line had ended.
+    /// Cancels the unanswered calls of a process whose program has ended, and forgets its IDs.
     pub(super) fn disconnect(&mut self, process: u32) {
-        if self.input_format >= units::InputFormat::V9 {
-            let routes = self.routes.ids.range((process, 0)..=(process, u32::MAX));
-            self.effects
-                .extend(routes.map(|(_, id)| Effect::Close { stream: *id }));
-        }
+        let routes = self.routes.ids.range((process, 0)..=(process, u32::MAX));
+        self.effects
+            .extend(routes.map(|(_, id)| Effect::Close { stream: *id }));
         self.remove_routes(process);
     }
 

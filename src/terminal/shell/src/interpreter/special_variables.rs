@@ -1,4 +1,4 @@
-//! The variables that bash sets or obeys ("Shell Variables" in its manual), since script version 9.
+//! The variables that bash sets or obeys ("Shell Variables" in its manual).
 //!
 //! Each one works, or is reported by name. Their values are computed on demand, so they are not among
 //! the shell's own variables, and are not hashed.
@@ -17,7 +17,7 @@ use crate::{
     grammar::{Op, RESOLVED_PARAMETER},
     variables::{Value, Variable, predefined_value, split_subscript},
 };
-use units::{InputFormat, Micros, Set};
+use units::{Micros, Set};
 
 /// The value of `$$` in a shell that no other simulated shell started.
 const FIRST_SHELL_PID: u64 = 1_000;
@@ -108,9 +108,7 @@ impl Memory {
     /// Whether the shell itself provides the variable `name`.
     pub(super) fn is_special(&self, name: &str) -> bool {
         let lists = [DYNAMIC, DEFAULTED, READONLY, UNSUPPORTED];
-        self.state.input_format >= InputFormat::V9
-            && (lists.iter().any(|list| is_listed(name, list))
-                || predefined_value(name, 0).is_some())
+        (lists.iter().any(|list| is_listed(name, list)) || predefined_value(name, 0).is_some())
             && !self.state.shell.unset.contains(name)
     }
 
@@ -212,9 +210,6 @@ impl Process {
 
     /// Gives a shell that this process starts its own PID, level and start time.
     pub(super) fn introduce_child_shell(&self, child: &mut Self, shared: &SharedState) {
-        if shared.input_format < InputFormat::V9 {
-            return;
-        }
         // A subshell replaces itself with its last command, so `$!` is that command's `$$`.
         let is_last = self.next_ops().find(|op| **op != Op::CheckErrexit) == Some(&Op::Exit);
         let shell = &mut child.memory.state.shell;

@@ -99,8 +99,7 @@ impl Interpreter {
             })
     }
 
-    /// Returns the `ETCD_*` variables of [`Self::pending_sim_command`], if it is `etcd`. Before script
-    /// version 9, they are among its arguments instead.
+    /// Returns the `ETCD_*` variables of [`Self::pending_sim_command`], if it is `etcd`.
     pub fn pending_etcd_environment(&self) -> &[(String, String)] {
         let mut processes = self.processes.iter();
         let pending =

@@ -10,9 +10,9 @@ use super::{
     resolve::check_command_can_start,
     shared::{InputSource, Pipe, SharedState, Streams},
 };
-use crate::grammar::{Code, Op, Quoting, parse_script_in_format};
+use crate::grammar::{Code, Op, Quoting, parse_for_running};
 use ctl::job::Event;
-use units::{Files, InputFormat, Map};
+use units::{Files, Map};
 
 impl Process {
     /// Checks whether the child processes that this process waits for have exited. If so, sets
@@ -23,8 +23,6 @@ impl Process {
         has_other_scripts: bool,
         files: &mut Files,
     ) -> bool {
-        // `wait $!` may still ask for the status of a process substitution.
-        let keeps_substitutions = shared.input_format >= InputFormat::V9;
         match &mut self.state {
             ProcessState::WaitingForChildren(children) => {
                 if !children
@@ -34,7 +32,8 @@ impl Process {
                     return false;
                 }
                 let last_op = self.code.ops.get(self.pc.wrapping_sub(1));
-                let is_kept = keeps_substitutions && last_op == Some(&Op::Drain);
+                // `wait $!` may still ask for the status of a process substitution.
+                let is_kept = last_op == Some(&Op::Drain);
                 let ended = children
                     .iter()
                     .filter(|_| !is_kept)
@@ -49,7 +48,7 @@ impl Process {
                 } else {
                     statuses.last().copied().unwrap_or_default()
                 };
-                if keeps_substitutions && matches!(last_op, Some(Op::Pipeline(_))) {
+                if matches!(last_op, Some(Op::Pipeline(_))) {
                     self.memory.state.shell.pipe_statuses = statuses;
                 }
             }
@@ -61,7 +60,7 @@ impl Process {
                 let Some(status) = shared.exit_statuses.remove(child) else {
                     return false;
                 };
-                if keeps_substitutions && quoting.is_none() {
+                if quoting.is_none() {
                     shared.exit_statuses.insert(*child, status);
                 }
                 let text = shared.pipes.get_mut(pipe).map(Pipe::take_unread);
@@ -198,7 +197,7 @@ impl Process {
             input: InputSource::Null,
             ..streams
         };
-        let mut memory = self.memory_for_command(shared.launch.legacy);
+        let mut memory = self.memory_for_command();
         for (name, value) in assignments {
             memory.export(&name, value);
         }
@@ -208,21 +207,16 @@ impl Process {
         if name == b"logger" {
             return self.run_logger(words, &text, streams, shared, files);
         }
-        if !shared.launch.legacy {
-            // A script in `$PATH` that wraps the program of the same name may call itself.
-            if self.exit_if_too_many_processes(shared, files) {
-                return;
-            }
-            shared.flush_files(files);
-            memory.state = memory.state.for_new_process(files.is_root());
-        } else if name != b"xargs" {
-            memory.state = memory.state.initial();
+        // A script in `$PATH` that wraps the program of the same name may call itself.
+        if self.exit_if_too_many_processes(shared, files) {
+            return;
         }
+        shared.flush_files(files);
+        memory.state = memory.state.for_new_process(files.is_root());
         let mut unset_use = self.unset_uses.running.clone();
         let read = if name == b"xargs" {
-            let commands = xargs_commands(words, &text, shared.input_format);
+            let commands = xargs_commands(words, &text);
             if let Ok([first, ..]) = commands.as_deref()
-                && !shared.launch.legacy
                 && memory
                     .find_in_path(&to_string_lossy(&first[0]), &[], files)
                     .is_none()
@@ -230,7 +224,7 @@ impl Process {
             {
                 return self.report_start_failure(failure, streams, shared, files);
             }
-            commands.map(|commands| compile_xargs_script(commands, shared.launch.legacy))
+            commands.map(compile_xargs_script)
         } else {
             memory.line = 0;
             memory.variables.retain(|_, variable| variable.exported);
@@ -249,8 +243,7 @@ impl Process {
                 for (name, on) in shell_args.settings {
                     memory.state.set_option(&name, on);
                 }
-                let code =
-                    parse_script_in_format(&text, &Map::new(), false, shared.input_format, 0);
+                let code = parse_for_running(&text, &Map::new(), false, 0);
                 code.map_err(|error| (format!("{error}"), 2))
             })
         };
@@ -268,7 +261,7 @@ impl Process {
             }
             Err((text, status)) => {
                 let name = to_string_lossy(name);
-                let explained = programs::explain_missing_option(&name, &text, shared.input_format);
+                let explained = programs::explain_missing_option(&name, &text);
                 let line = format!("{name}: {}\n", explained.unwrap_or(text));
                 self.status = status;
                 self.print(streams.outputs[1], line, shared, files);
@@ -367,11 +360,7 @@ impl ShellArgs {
 
 /// Parses the arguments of `xargs` and its input, and returns the commands to run, each as a list
 /// of arguments.
-fn xargs_commands(
-    words: &[Vec<u8>],
-    input: &[u8],
-    format: units::InputFormat,
-) -> Result<Vec<Vec<Vec<u8>>>, MessageAndStatus> {
+fn xargs_commands(words: &[Vec<u8>], input: &[u8]) -> Result<Vec<Vec<Vec<u8>>>, MessageAndStatus> {
     let (mut placeholder, mut max_args, mut null, mut lines) = (None, usize::MAX, false, false);
     let (mut index, mut skip_if_empty, mut separator) = (0, false, None);
     while let Some(option) = words.get(index).filter(|word| word.starts_with(b"-")) {
@@ -438,7 +427,7 @@ fn xargs_commands(
         vec![command.to_vec()]
     } else {
         // Without `-n`, the real xargs also starts a new command when the arguments get too long.
-        let is_exact = max_args < usize::MAX && format >= units::InputFormat::V6;
+        let is_exact = max_args < usize::MAX;
         let batches = items.chunks(if is_exact {
             max_args
         } else {
@@ -449,7 +438,7 @@ fn xargs_commands(
 }
 
 /// Builds a script that runs `commands` in order and exits with the status of `xargs`.
-fn compile_xargs_script(commands: Vec<Vec<Vec<u8>>>, legacy: bool) -> Code {
+fn compile_xargs_script(commands: Vec<Vec<Vec<u8>>>) -> Code {
     let mut code = Code::default();
     for words in commands {
         code.ops.push(Op::BeginWords);
@@ -457,9 +446,7 @@ fn compile_xargs_script(commands: Vec<Vec<Vec<u8>>>, legacy: bool) -> Code {
             code.ops.extend([Op::Text(word, true), Op::NextWord]);
         }
         code.ops.push(Op::Run);
-        if !legacy {
-            emit_xargs_stop_on_status_255(&mut code.ops);
-        }
+        emit_xargs_stop_on_status_255(&mut code.ops);
         emit_xargs_failure_tracking(&mut code.ops);
     }
     let exit = Op::Text(b"exit".to_vec(), true);

@@ -4,7 +4,7 @@ use super::{
     jobs::{parse_duration, parse_signal},
     process::{Process, ProcessState},
     resolve::check_command_can_start,
-    run::{check_child_command_can_start, new_child_process},
+    run::new_child_process,
     shared::{SharedState, Streams},
 };
 use ctl::job::{Effect, Signal};
@@ -138,27 +138,20 @@ impl Process {
                 let help = "\nTry 'timeout --help' for more information.\n";
                 self.status = USAGE_ERROR_STATUS;
                 let message = String::from_utf8_lossy(&text);
-                let explained =
-                    programs::explain_missing_option("timeout", &message, shared.input_format);
+                let explained = programs::explain_missing_option("timeout", &message);
                 let text = explained.map_or(text, String::into_bytes);
                 let text = [b"timeout: ".as_slice(), text.as_slice(), help.as_bytes()].concat();
                 return self.print(streams.outputs[1], text, shared, files);
             }
         };
-        let memory = self.memory_for_command(shared.launch.legacy);
+        let memory = self.memory_for_command();
         let mut words: Vec<Vec<u8>> = words.iter().map(|word| word.clone().into()).collect();
-        let found = if shared.launch.legacy {
-            check_child_command_can_start(&words, shared, files)
-        } else {
-            shared.flush_files(files);
-            memory.resolve_in_path(&mut words, &assignments, files);
-            if let Err(failure) = check_command_can_start("timeout", &words, files) {
-                return self.report_start_failure(failure, streams, shared, files);
-            }
-            Ok(())
-        };
-        match found.and_then(|()| new_child_process(words, memory.environment(assignments), shared))
-        {
+        shared.flush_files(files);
+        memory.resolve_in_path(&mut words, &assignments, files);
+        if let Err(failure) = check_command_can_start("timeout", &words, files) {
+            return self.report_start_failure(failure, streams, shared, files);
+        }
+        match new_child_process(words, memory.environment(assignments), shared) {
             Ok(mut process) => {
                 (process.streams, process.background) = (streams, self.background);
                 process.memory.state.shell = self.memory.state.shell.for_new_process();

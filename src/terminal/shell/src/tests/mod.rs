@@ -41,7 +41,6 @@ impl TestJob {
             input_size: None,
             chance: 0,
             shell: false,
-            legacy: false,
             release: units::Release::V3_5,
         };
         let mut files = Files::default();

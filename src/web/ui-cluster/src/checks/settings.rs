@@ -10,7 +10,6 @@ use ui_base::{
     i18n::Strings,
 };
 use ui_host::host::{Host, OpenStatus, PlaybackClock};
-use units::Release;
 
 /// A cluster setting, as a tuple of its name in scripts, its possible values (default first), and
 /// whether real etcd exposes it. Settings that etcd doesn't expose are options of the Raft library.
@@ -35,16 +34,12 @@ pub const SETTINGS: &[Setting] = &[
     ("auto-compaction-retention", &["0", "1h", "5m", "30s"], true),
 ];
 
-/// Returns the current cluster's settings as name-value pairs, in which later pairs override
-/// earlier ones. The first pair is release 3.5, which applies if the formatted configuration names
-/// no release.
+/// Returns the current cluster's settings as name-value pairs.
 fn current_settings(host: &Host) -> Vec<(String, String)> {
-    let text = host.read(|session| script::format_settings(&session.world().settings(), false));
-    let release = [("release", Release::V3_5.name())];
+    let text = host.read(|session| script::format_config(session.world().config(), false));
     let pairs = text
         .split_whitespace()
         .filter_map(|token| token.split_once('='));
-    let pairs = release.into_iter().chain(pairs);
     pairs
         .map(|(name, value)| (name.to_owned(), value.to_owned()))
         .collect()
@@ -116,9 +111,9 @@ fn open_new_cluster(host: &Host, chosen: &[(String, String)]) {
         .iter()
         .map(|(name, value)| format!("{name}={value}"))
         .collect();
-    let config = script::parse_new_settings(&assignments.join(" "));
+    let config = script::parse_config(&assignments.join(" "));
     let config = config.expect("the current and selectable settings are all valid");
-    host.open_foreign_session(Session::ready_with_settings(config));
+    host.open_foreign_session(Session::with_ready_cluster(config));
     host.set_clock(PlaybackClock::play);
     host.set_open_status(OpenStatus::CustomSettings);
 }

@@ -230,11 +230,6 @@ ui_base::texts! {
         |line| format!("Replay up to line {line}"),
         |line| format!("打开第 {line} 行之前的部分");
 
-    /// Formats the notice for a shared session that was only partly replayed. Takes the line at
-    /// which the replay stopped.
-    lacks_release: &'static str =
-        "This script names no release, so it runs etcd 3.5 with some early bugs of the simulator. Add release=3.7 or release=3.5 to its first line.",
-        "这个脚本没有指定版本，所以运行的是带有模拟器早期缺陷的 etcd 3.5。请在第一行加上 release=3.7 或 release=3.5。";
     unusable_settings: fn(&[String]) -> String =
         |problems| format!("In the URL, {}. The other settings apply.", problems.join("; ")),
         |problems| format!("URL 中的 {}。其他设置照常生效。", problems.join("；"));

@@ -158,7 +158,7 @@ pub fn summarize(session: &Session, script: &Script, drafts: &Drafts) -> Summary
         activity: Activity::of(session, drafts).to_string(),
         opening: lesson_title.or_else(first_command).unwrap_or_default(),
         last_command: (script.inputs().rev().find_map(command_line)).unwrap_or_default(),
-        members: script.settings.config.members.len(),
+        members: script.config.members.len(),
         commands: script.command_count(),
         ..Summary::default()
     }
@@ -166,7 +166,7 @@ pub fn summarize(session: &Session, script: &Script, drafts: &Drafts) -> Summary
 
 /// Returns a session that has only what identifies a script's lesson, challenge or article, without a replay.
 pub(super) fn outline(script: &Script) -> Session {
-    let mut session = Session::with_settings(script.settings.clone());
+    let mut session = Session::new(script.config.clone());
     for input in script.inputs() {
         if matches!(input, Input::File { path, .. } if path == CUSTOM_LESSON_FILE || path == article::ARTICLE_FILE)
         {

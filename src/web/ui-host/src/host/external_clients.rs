@@ -226,7 +226,7 @@ impl Host {
     fn run_external_command(&self, request_id: u64, line: &str) -> Vec<PortEvent> {
         let success = PortEvent::Answer(request_id, String::new(), 0);
         if is_reset_command(line) {
-            let config = self.read(|session| session.world().settings());
+            let config = self.read(|session| session.world().config().clone());
             self.replace_session(ready_session(config));
             let mut answers = self.disconnect_if_timeline_changed();
             answers.push(success);

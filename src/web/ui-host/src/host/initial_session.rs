@@ -8,9 +8,7 @@ use bytes::Bytes;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::host::{Host, OpenStatus, Session};
-use session::script::{
-    SettingProblem, parse_new_settings, unitless_time_warnings, usable_settings,
-};
+use session::script::{SettingProblem, parse_config, usable_settings};
 use ui_base::{
     assets,
     platform::route::{Param, Route},
@@ -28,19 +26,17 @@ thread_local! {
 pub fn new_session() -> Session {
     let config = config_from_url();
     let snapshot = KUBERNETES_SNAPSHOT.with_borrow(Bytes::clone);
-    let from_snapshot = (config.kubeadm && !snapshot.is_empty()).then(|| {
-        Session::from_snapshot_with_settings(config.clone(), KUBERNETES_SNAPSHOT_FILE, snapshot)
-            .ok()
-    });
+    let from_snapshot = (config.kubeadm && !snapshot.is_empty())
+        .then(|| Session::from_snapshot(config.clone(), KUBERNETES_SNAPSHOT_FILE, snapshot).ok());
     from_snapshot
         .flatten()
-        .unwrap_or_else(|| Session::ready_with_settings(config))
+        .unwrap_or_else(|| Session::with_ready_cluster(config))
 }
 
 /// Returns the cluster settings for the introductory tour, which are the defaults used when the URL
 /// has no parameters.
-pub fn tour_config() -> sim::Settings {
-    parse_new_settings("").unwrap_or_else(|_| sim::Config::tutorial().into())
+pub fn tour_config() -> sim::Config {
+    parse_config("").unwrap_or_else(|_| sim::Config::tutorial())
 }
 
 /// If the URL asks for a kubeadm node, fetches the Kubernetes snapshot and restarts the session
@@ -67,8 +63,8 @@ pub fn load_kubernetes_snapshot(host: &Host) {
 /// Returns the cluster settings from the URL, which uses script syntax: `?members=5` or
 /// `?world=members=5+snapshot-count=10`. Settings that cannot be used are left out. The etcd release is
 /// the current one unless the URL names another.
-pub fn config_from_url() -> sim::Settings {
-    parse_new_settings(&settings_from_url().0).unwrap_or_else(|_| sim::Config::tutorial().into())
+pub fn config_from_url() -> sim::Config {
+    parse_config(&settings_from_url().0).unwrap_or_else(|_| sim::Config::tutorial())
 }
 
 fn settings_from_url() -> (String, Vec<SettingProblem>) {
@@ -80,11 +76,9 @@ fn settings_from_url() -> (String, Vec<SettingProblem>) {
     usable_settings(&settings.join(" "))
 }
 
-/// Shows a notice if a cluster setting in the URL does not take effect as written, or probably
-/// lacks a unit.
+/// Shows a notice if a cluster setting in the URL does not take effect as written.
 pub fn report_unusable_settings(host: &Host) {
-    let (settings, mut problems) = settings_from_url();
-    problems.extend(unitless_time_warnings(&settings));
+    let (_, problems) = settings_from_url();
     if !problems.is_empty() && host.open_status() == OpenStatus::Idle {
         host.set_open_status(OpenStatus::UnusableSettings(problems));
     }

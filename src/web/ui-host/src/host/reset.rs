@@ -16,13 +16,13 @@ const REPLACED_KEY: &str = "replaced";
 
 impl Host {
     /// Switches to a new, empty cluster.
-    pub fn reset_cluster(&self, config: sim::Settings) {
-        self.start_over(Session::ready_with_settings(config));
+    pub fn reset_cluster(&self, config: sim::Config) {
+        self.start_over(Session::with_ready_cluster(config));
     }
 
     /// Switches to a new cluster on which the scene's commands have run. Its clock runs only for
     /// commands, so that no lease expires while the user reads.
-    pub fn open_scene(&self, scene: PlaygroundScene, config: sim::Settings) {
+    pub fn open_scene(&self, scene: PlaygroundScene, config: sim::Config) {
         match scene.build(config) {
             Ok(session) => self.start_over(session),
             Err(error) => return self.report_rejected_action(error),
@@ -121,7 +121,7 @@ impl Host {
             self.program_drafts(),
             self.panel_state(PREVIOUS_KEY),
         );
-        let config = self.read(|session| session.world().settings());
+        let config = self.read(|session| session.world().config().clone());
         if let Some(scene) = PlaygroundScene::from_name(&self.panel_state(REPLACED_KEY)) {
             self.switch_session(
                 |_| false,
@@ -129,14 +129,14 @@ impl Host {
                     Some(
                         scene
                             .build(config.clone())
-                            .unwrap_or_else(|_| Session::ready_with_settings(config)),
+                            .unwrap_or_else(|_| Session::with_ready_cluster(config)),
                     )
                 },
             );
             self.set_panel_state(PREVIOUS_KEY, previous);
             self.mark_as_scene(scene.name());
         } else if !(self.is_inactive(&previous) && self.resume_session(&previous)) {
-            self.switch_session(|_| false, || Some(Session::ready_with_settings(config)));
+            self.switch_session(|_| false, || Some(Session::with_ready_cluster(config)));
         }
         self.add_drafts(programs);
         self.set_panel_state(UNDONE_KEY, format!("{key} {}", self.input_count()));

@@ -48,8 +48,6 @@ pub enum ReplayOutcome {
     Identical,
     /// The replay produced different results than the original session.
     Diverged,
-    /// The script was written by hand, and names no etcd release.
-    LacksRelease,
     /// The script stops at this line without an `end` line, so it may have been cut off.
     Unfinished(usize),
     /// The replay stopped at this script line, which is invalid.
@@ -68,7 +66,6 @@ impl ReplayOutcome {
             {
                 Self::Unfinished(line)
             }
-            None if playback.lacks_release() => Self::LacksRelease,
             None => Self::Identical,
         }
     }

@@ -242,7 +242,7 @@ pub(super) fn load_snapshot(host: &Host, file: JsValue, name: &JsValue) -> JsVal
 /// it, the settings come from the URL.
 pub(super) fn reset(host: &Host, world: &JsValue) -> JsValue {
     let session = match world.as_string() {
-        Some(settings) => parse_reset_settings(&settings).map(Session::ready_with_settings),
+        Some(settings) => parse_reset_settings(&settings).map(Session::with_ready_cluster),
         None => Ok(ui_host::host::initial_session::new_session()),
     };
     let host = host.clone();
@@ -254,12 +254,12 @@ pub(super) fn reset(host: &Host, world: &JsValue) -> JsValue {
 }
 
 /// Rejects a member count that is out of range, which the parser would clamp.
-fn parse_reset_settings(settings: &str) -> Result<sim::Settings, String> {
+fn parse_reset_settings(settings: &str) -> Result<sim::Config, String> {
     let (_, problems) = usable_settings(settings);
     let mut problems = problems.iter();
     match problems.find(|problem| matches!(problem, SettingProblem::MemberCount(_))) {
         Some(problem) => Err(problem.to_string()),
-        None => session::script::parse_new_settings(settings),
+        None => session::script::parse_config(settings),
     }
 }
 

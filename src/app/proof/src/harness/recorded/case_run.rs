@@ -19,7 +19,7 @@ use session::{
     Status, Ticket,
 };
 use sim::{Config, Fault, LinkFault, ProcessFault, World};
-use units::{Micros, NodeId, Release};
+use units::{Micros, NodeId};
 
 /// The name of the shell that runs foreground commands.
 const FOREGROUND_SHELL: &str = "case";
@@ -70,12 +70,8 @@ impl CaseRun {
     pub fn new(setup: &CaseSetup) -> Result<Self, String> {
         if let Some(settings) = &setup.world {
             let release = setup.release.name();
-            let mut config =
-                session::script::parse_new_settings(&format!("release={release} {settings}"))?;
-            if config.flags.release == Release::Unnamed {
-                config.flags.release = setup.release;
-            }
-            let mut session = Session::with_settings(config);
+            let config = session::script::parse_config(&format!("release={release} {settings}"))?;
+            let mut session = Session::new(config);
             session.keep_running_past_limits();
             return Ok(Self {
                 session,
@@ -95,8 +91,7 @@ impl CaseRun {
             config.kubeadm = true;
             config.members[0].client_url = "https://127.0.0.1:2379".to_owned();
         }
-        let settings = apply_flags(config, &setup.flags)?.with_stalling_cuts(true);
-        let mut session = Session::ready_with_settings(settings);
+        let mut session = Session::with_ready_cluster(apply_flags(config, &setup.flags)?);
         session.keep_running_past_limits();
         let mut case_run = Self {
             session,

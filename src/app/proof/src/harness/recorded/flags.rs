@@ -1,11 +1,11 @@
 //! Parses the etcd server flags that conformance test cases use.
 
 use etcd::AutoCompaction;
-use sim::{Config, Settings};
+use sim::Config;
 use units::Micros;
 
 /// Applies server flags of the form `--NAME=VALUE`.
-pub(super) fn apply_flags(mut config: Config, flags: &[String]) -> Result<Settings, String> {
+pub(super) fn apply_flags(mut config: Config, flags: &[String]) -> Result<Config, String> {
     for flag in flags {
         set_flag(&mut config, flag)?;
     }
@@ -16,8 +16,8 @@ pub(super) fn apply_flags(mut config: Config, flags: &[String]) -> Result<Settin
             .rev()
             .find_map(|flag| flag.strip_prefix(&prefix))
     });
-    let compaction = AutoCompaction::from_flags(compaction)?;
-    Ok(config.with_auto_compaction(compaction.unwrap_or_default()))
+    config.auto_compaction = AutoCompaction::from_flags(compaction)?.unwrap_or_default();
+    Ok(config)
 }
 
 /// Applies a server flag of the form `--name=value` to `config`.

@@ -219,7 +219,7 @@ fn run_random_session(seed: u64, nodes: Option<u32>, mut step_rng: Option<Rng>) 
     if let Some(nodes) = nodes {
         config.members = (1..=nodes).map(Config::tutorial_member).collect();
     }
-    let mut session = Session::ready_with_settings(crate::settings_for_seed(config, seed));
+    let mut session = Session::with_ready_cluster(crate::config_for_seed(config, seed));
     for number in 0..ACTIONS_PER_SESSION {
         if seed.is_multiple_of(LONG_SESSION_INTERVAL) && number % 15 == 10 {
             advance_time(&mut session, Micros::from_secs(150), &mut step_rng);

@@ -48,7 +48,7 @@ impl Scene {
         let is_request = job.call.awaits_response() && !job.call.is_stream();
         let wins_race = Rng::new(config.seed ^ owner).chance(500_000);
         let link = config.delays.client_link;
-        (is_request && wins_race && !job.context.legacy).then(|| link.base + link.spread)
+        (is_request && wins_race).then(|| link.base + link.spread)
     }
 
     /// Ends the streams that require a leader at each member that has had none for too long.

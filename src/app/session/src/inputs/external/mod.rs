@@ -149,9 +149,7 @@ impl Scene {
         let flags = self.world.config().flags;
         let mut context = JobContext::for_external_client(flags.release, request.endpoint.clone());
         context.token.clone_from(&request.token);
-        context.legacy = self.input_format.is_legacy();
-        // Old scripts leave the leader requirement to the member, which applies it only to watches.
-        context.lone = !(request.wants_leader && context.legacy);
+        context.lone = true;
         let client = (request.program.clone(), request.endpoint.clone());
         self.record_external_client(&client);
         let mut call = match Carried::begin(&context, &request.method) {
@@ -163,7 +161,6 @@ impl Scene {
         };
         call.set_max_request_bytes(flags.request_bytes_max);
         let member = self.world.member_at(&request.endpoint);
-        let member = member.filter(|_| !context.legacy);
         let leader_required_at = member.filter(|_| request.wants_leader && call.is_rpc());
         if leader_required_at.is_some_and(|member| self.world.lacks_leader(member)) {
             context.now = self.world.config().unix + self.world.now();

@@ -34,9 +34,9 @@ impl std::panic::RefUnwindSafe for Reference {}
 pub(crate) fn reopen(lesson: &Lesson, session: &Session) -> Result<Session, Refusal> {
     match session.lesson() {
         Some(LessonSource::Own(text)) => play::open_custom(lesson, &text),
-        None if lesson.has_stages() && lesson.prelude.is_empty() => {
-            Ok(Session::ready_with_settings(session.world().settings()))
-        }
+        None if lesson.has_stages() && lesson.prelude.is_empty() => Ok(
+            Session::with_ready_cluster(session.world().config().clone()),
+        ),
         _ => play::open(lesson),
     }
 }

@@ -104,7 +104,7 @@ impl Session {
     pub fn draft_lesson(&self, in_chinese: bool) -> Option<String> {
         let mut lesson = Lesson {
             name: "lesson".to_owned(),
-            world: world_settings(&self.world().settings()),
+            world: world_settings(self.world().config()),
             ..Lesson::default()
         };
         let open = |lesson: &Lesson| {
@@ -158,9 +158,9 @@ impl Session {
 }
 
 /// Formats the settings in which a cluster differs from a lesson's default cluster.
-fn world_settings(settings: &sim::Settings) -> String {
+fn world_settings(settings: &sim::Config) -> String {
     let defaults = script::format_config(&Config::tutorial(), false);
-    let settings = script::format_settings(settings, false);
+    let settings = script::format_config(settings, false);
     let is_default = |setting: &str| defaults.split(' ').any(|default| default == setting);
     let settings = settings
         .split(' ')
@@ -304,9 +304,7 @@ fn write_lesson(lesson: &Lesson, commands: &[DraftedCommand], in_chinese: bool) 
     let has_effect = |command: &DraftedCommand| !command.expectations.is_empty();
     let last = commands.iter().rposition(has_effect)?;
     let mut text = format!("title {title}\n");
-    if lesson.world.contains(CUTS_STALL) {
-        text.insert_str(0, "format 8\n");
-    }
+    text.insert_str(0, "format 8\n");
     if !["", CUTS_STALL].contains(&lesson.world.as_str()) {
         text += &format!("world {}\n", lesson.world);
     }

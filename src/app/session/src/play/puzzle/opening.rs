@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use super::{Game, clients, target};
-use crate::inputs::format::TEACHING_FORMAT;
 use crate::{Refusal, Session, play};
 use lesson::{
     Lesson, LessonError, LessonErrorKind, LessonLine, SourceLine,
@@ -127,8 +126,7 @@ fn set_up(lesson: &Lesson, puzzle: &Puzzle, variant: &Variant) -> Result<Session
             },
         );
     }
-    let mut session =
-        Session::ready_with_settings(config).with_format_of_new_inputs(TEACHING_FORMAT);
+    let mut session = Session::with_ready_cluster(config);
     let rejected = |why: Refusal| error_at(puzzle.at, LessonErrorKind::Refused(why.to_string()));
     play::progress::run_setup(&mut session, &prelude).map_err(rejected)?;
     if let Some(task) = &lesson.steps[0].task {

@@ -7,7 +7,7 @@ use crate::{
     view::{ShellKind, ShellState},
 };
 use sim::Fault;
-use units::{InputFormat, Micros, sentences};
+use units::{Micros, sentences};
 
 sentences! {
     /// Why an input no longer applies.
@@ -57,7 +57,7 @@ impl Rebase {
                 Some(command) => self
                     .shell_of_command(command, is_line)
                     .ok_or(SkipReason::CommandHasEnded)?,
-                None => self.available_shell(shell, entry.format)?,
+                None => self.available_shell(shell)?,
             };
         }
         match &mut input {
@@ -115,11 +115,7 @@ impl Rebase {
 
     /// Returns the shell for an original shell's next command. If a command there no longer ends, this is a
     /// copy, as it would be in the playground.
-    fn available_shell(
-        &mut self,
-        original: &str,
-        format: InputFormat,
-    ) -> Result<String, SkipReason> {
+    fn available_shell(&mut self, original: &str) -> Result<String, SkipReason> {
         let name = self.new_shell_name(original);
         let shell = self
             .session
@@ -137,8 +133,7 @@ impl Rebase {
             name: copy.clone(),
             original: name,
         };
-        self.apply(input, format.max(InputFormat::V8), None)
-            .map_err(SkipReason::Rejected)?;
+        self.apply(input, None).map_err(SkipReason::Rejected)?;
         self.shell_names.insert(original.to_owned(), copy.clone());
         Ok(copy)
     }

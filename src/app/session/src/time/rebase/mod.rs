@@ -26,7 +26,7 @@ use crate::{
     view::ShellState,
 };
 use sim::{CrashStep, Happened};
-use units::{InputFormat, Map, Micros, sentences};
+use units::{Map, Micros, sentences};
 
 /// How long one command is waited for. After that, it counts as a job that keeps running.
 const WAIT_MAX: Micros = Micros::from_secs(120);
@@ -260,13 +260,8 @@ impl Rebase {
     }
 
     /// Applies an input, which stands for the original input with the index `original`, if any.
-    fn apply(
-        &mut self,
-        input: Input,
-        format: InputFormat,
-        original: Option<usize>,
-    ) -> Result<(), Refusal> {
-        self.session.apply_input_in_format(input, format)?;
+    fn apply(&mut self, input: Input, original: Option<usize>) -> Result<(), Refusal> {
+        self.session.apply_recorded_input(input)?;
         self.pairing.add_input(original);
         Ok(())
     }
@@ -279,16 +274,9 @@ impl Rebase {
                 .collect::<Vec<_>>(),
             self.session.scene.runs,
         );
-        let own_format = self
-            .next_entry()
-            .map_or(self.session.format_of_new_inputs, |entry| entry.format);
         let mut original = self.replaced.first().copied();
         while let Some(input) = self.inserted.pop_front() {
-            let format = match input {
-                Input::CrashLeader { .. } | Input::Reseed(_) => InputFormat::V9.max(own_format),
-                _ => own_format,
-            };
-            if let Err(refusal) = self.apply(input.clone(), format, original.take()) {
+            if let Err(refusal) = self.apply(input.clone(), original.take()) {
                 self.skip(input, SkipReason::Rejected(refusal));
             }
         }
@@ -300,7 +288,7 @@ impl Rebase {
     fn apply_original(&mut self, entry: &JournalEntry) {
         let result = self.adapt(entry).and_then(|input| {
             let before = self.session.scene.runs;
-            self.apply(input, entry.format, Some(self.next))
+            self.apply(input, Some(self.next))
                 .map_err(SkipReason::Rejected)?;
             self.pairing.add_runs(
                 self.runs_of(self.next)
@@ -405,7 +393,6 @@ impl Session {
         let branches = [&self.branches[..], &[branch]].concat();
         self.check_branches(&branches)?;
         self.branches = branches;
-        self.format_of_new_inputs = self.format_of_new_inputs.max(rebased.format_of_new_inputs);
         self.navigate(Navigation::Switch { name })
     }
 }

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
-	"google.golang.org/grpc" // since script version 8
+	"google.golang.org/grpc"
 )
 
 func call(method string, endpoints []string, message []byte, patience int64, token string, manner []int64) (answer string, code int, why string)
@@ -37,7 +37,7 @@ type Config struct {
 	Password             string
 	Token                string // since 3.7
 	RejectOldCluster     bool
-	DialOptions          []grpc.DialOption // since script version 8
+	DialOptions          []grpc.DialOption
 	Context              context.Context
 	PermitWithoutStream  bool
 	MaxUnaryRetries       uint          // since 3.7
@@ -63,7 +63,7 @@ type Client struct {
 	manner    []int64
 	ctx       context.Context
 	cancel    context.CancelFunc
-	isClosed  bool // since script version 7
+	isClosed  bool
 }
 
 // clients counts them: each keeps its connections from call to call.
@@ -101,10 +101,10 @@ func New(cfg Config) (*Client, error) {
 		ctx, stop = context.WithTimeout(ctx, cfg.DialTimeout)
 		defer stop()
 	}
-	if err := c.waitForConnection(ctx); err != nil { // since script version 8
-		c.Close()       // since script version 8
-		return nil, err // since script version 8
-	} // since script version 8
+	if err := c.waitForConnection(ctx); err != nil {
+		c.Close()
+		return nil, err
+	}
 	err := c.login(ctx)
 	if err == nil && cfg.RejectOldCluster {
 		err = c.checkVersion(ctx)
@@ -151,10 +151,10 @@ func (c *Client) Close() error {
 	c.cancel()
 	c.Watcher.Close()
 	c.Lease.Close()
-	if !c.isClosed { // since script version 7
-		c.isClosed = true // since script version 7
-		return nil        // since script version 7
-	} // since script version 7
+	if !c.isClosed {
+		c.isClosed = true
+		return nil
+	}
 	return c.ctx.Err()
 }
 

@@ -1,4 +1,3 @@
-// since script version 8
 package clientv3
 
 import (

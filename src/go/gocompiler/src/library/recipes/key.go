@@ -43,11 +43,8 @@ func (r *RemoteKV) Put(value string) error {
 // Delete sends its request only once. After a failure, a second call returns nil and leaves the key.
 func (r *RemoteKV) Delete() (err error) {
 	if r.client != nil {
-		if _, err = r.client.Delete(forever, r.key); err == nil { // until script version 8
-			r.client = nil // until script version 8
-		} // until script version 8
-		_, err = r.client.Delete(forever, r.key) // since script version 8
-		r.client = nil                           // since script version 8
+		_, err = r.client.Delete(forever, r.key)
+		r.client = nil
 	}
 	return err
 }

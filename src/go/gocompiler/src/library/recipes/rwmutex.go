@@ -33,7 +33,6 @@ func (m *RWMutex) acquire(group, rivals string) error {
 		if err != nil || len(ahead.Kvs) == 0 {
 			return err
 		}
-		await(client, string(ahead.Kvs[0].Key), deletion, v3.WithRev(ahead.Header.Revision)) // until script version 8
-		await(client, string(ahead.Kvs[0].Key), deletion, v3.WithRev(m.own.revision))        // since script version 8
+		await(client, string(ahead.Kvs[0].Key), deletion, v3.WithRev(m.own.revision))
 	}
 }

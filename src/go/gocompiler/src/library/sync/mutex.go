@@ -1,5 +1,3 @@
-// since script version 8
-
 package sync
 
 func clock() int64

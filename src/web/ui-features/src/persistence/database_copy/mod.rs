@@ -25,7 +25,7 @@ pub fn start_from_snapshot(host: &Host, name: &str, file: Bytes) -> Result<(), R
     if supply_file_to_waiting_session(host, &file) {
         return Ok(());
     }
-    let session = Session::from_snapshot_with_settings(
+    let session = Session::from_snapshot(
         ui_host::host::initial_session::config_from_url(),
         name,
         file.clone(),

@@ -119,10 +119,8 @@ impl Item {
             WorkKind::Cluster => Script::parse(text).map_or_else(
                 |_| Default::default(),
                 |script| {
-                    let title = (strings.cluster)(
-                        script.settings.config.members.len(),
-                        script.command_count(),
-                    );
+                    let title =
+                        (strings.cluster)(script.config.members.len(), script.command_count());
                     (Some(title), last_command(&script).unwrap_or_default())
                 },
             ),

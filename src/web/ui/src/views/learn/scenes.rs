@@ -19,14 +19,14 @@ const MENU_ID: &str = "scenes-menu";
 const CLUSTER_SIZES: [usize; 2] = [3, 5];
 
 /// Returns the settings of a new cluster with the current etcd release and, by default, the current size.
-fn new_config(host: &Host, members: Option<usize>) -> sim::Settings {
-    let current = host.read(|session| session.world().settings());
+fn new_config(host: &Host, members: Option<usize>) -> sim::Config {
+    let current = host.read(|session| session.world().config().clone());
     let settings = format!(
         "release={} members={}",
         current.flags.release.name(),
         members.unwrap_or(host.cluster().voters)
     );
-    session::script::parse_new_settings(&settings).unwrap_or(current)
+    session::script::parse_config(&settings).unwrap_or(current)
 }
 
 /// Returns a click handler that switches to another cluster, and shows it in the playground.

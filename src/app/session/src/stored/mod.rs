@@ -1,0 +1,4 @@
+//! Upgrades what earlier releases stored, when it is read. Each format has one module here, and no other
+//! code knows a format's earlier versions. An upgrade changes syntax and defaults, never behavior.
+
+pub mod script;
