@@ -88,7 +88,7 @@ impl ServerConfig {
         if let Some(problem) = script::usable_settings(&settings).1.first() {
             bail!("--settings: {problem}");
         }
-let cluster = script::parse_config(&settings);
+        let cluster = script::parse_config(&settings);
         let mut cluster = cluster.map_err(|error| anyhow!("--settings: {error}"))?;
         if cluster.kubeadm {
             bail!("--settings: kubeadm=true needs TLS, which is not supported");

@@ -7,11 +7,10 @@ use std::{
     process::Command,
 };
 
-use bytes::Bytes;
 use etcdscope::cli::lesson::load;
 use lesson::{FILES, FIRST_EDITION, base_lesson_name, current_edition, edition_file_name};
 use proof::validator;
-use session::{Seek, Session, homework::Homework, script::Playback};
+use session::{Seek, Session, homework::Homework};
 use sha2::{Digest, Sha256};
 use units::Micros;
 
@@ -44,14 +43,6 @@ fn submissions(release: &Path) -> Vec<Homework> {
         .iter()
         .map(|path| Homework::parse(&read(path)).expect("valid homework"))
         .collect()
-}
-
-fn lesson_database() -> Bytes {
-    let database = all_lessons().into_iter().find_map(|lesson| lesson.database);
-    database
-        .expect("a lesson starts from a snapshot")
-        .bytes
-        .into()
 }
 
 /// Fills in the number placeholders, and removes the lines that a student never sees and that play no part in grading.

@@ -2,7 +2,7 @@
 //! The `partition-*` conformance cases compare the same behavior with recordings of real etcd.
 
 use super::*;
-use session::{ALL_MEMBERS, play, script::parse_config};
+use session::{ALL_MEMBERS, script::parse_config};
 use sim::STALLED_MESSAGES_MAX;
 
 const ENDPOINTS: [&str; 3] = ["127.0.0.1:2379", "127.0.0.1:22379", "127.0.0.1:32379"];
