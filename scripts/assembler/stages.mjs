@@ -39,8 +39,7 @@ function appStages({ kind, compiler }) {
   const compile = {
     name: `compile-${profile}`,
     module: assembler("compile"),
-    // The checksum of editions.txt is the engine's edition.
-    sources: [...CARGO, "Cargo.lock", "src", "tests/scripts/editions.txt"],
+    sources: [...CARGO, "Cargo.lock", "src"],
     except: BROWSER_FILES,
     options: { profile, compiler, bundles: BUNDLES },
   };

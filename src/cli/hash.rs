@@ -8,8 +8,8 @@ use super::{failure, output::outln, text};
 use proof::harness::timed::{advance_in_one_step, parse, run_script};
 use session::Session;
 
-/// The first line of a session script starts with this.
-const SESSION_HEADER: &str = "etcdscope ";
+/// Each line of a timed script starts with this. So does a session script's playhead, but never first.
+const TIMED_LINE: &str = "at ";
 
 /// Replay a script and print the hash of the final state
 ///
@@ -35,7 +35,11 @@ pub(super) fn run(Args { script }: &Args) -> ExitCode {
 }
 
 fn replay(path: &str, text: &str) -> Result<Session> {
-    if text.starts_with(SESSION_HEADER) {
+    let first = text
+        .lines()
+        .map(str::trim)
+        .find(|line| !line.is_empty() && !line.starts_with('#'));
+    if first.is_some_and(|line| !line.starts_with(TIMED_LINE)) {
         return text::replay_script(path, text);
     }
     let lines = parse(text).map_err(anyhow::Error::msg)?;

@@ -10,7 +10,7 @@ use std::{
 use anyhow::{Context as _, Result, bail};
 
 use session::{MAX_SNAPSHOT_BYTES, Session, script::Playback};
-use units::{decode_text_file, strip_ansi_escapes};
+use units::{Say as _, Speech, decode_text_file, strip_ansi_escapes};
 
 /// The size limit of an article, a lesson, a shell script or a submission. It is also the app's.
 pub(super) const MAX_TEXT_BYTES: u64 = 16 << 20;
@@ -78,7 +78,11 @@ pub(super) fn replay_script(path: &str, text: &str) -> Result<Session> {
     }
     warn_about_script(path, &playback);
     while !playback.play_next_events(u64::MAX)? {}
-    Ok(playback.into_session())
+    let session = playback.into_session();
+    if let Some(earlier) = session.earlier_release() {
+        super::output::errln!("{path}: note: {}", earlier.say(Speech::ENGLISH));
+    }
+    Ok(session)
 }
 
 pub(super) fn warn_about_script(path: &str, playback: &Playback) {

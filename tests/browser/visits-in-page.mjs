@@ -1,8 +1,8 @@
 // Opens random visits in the page and compares the hash at moments that the native program lived
-// through, in every engine that is here (tests/cross-browser): `etcdscope visits --json` tells them, one
+// through, in every engine that is here (tests/cross-browser): `etcdscope time-travel --json` tells them, one
 // line a visit, on standard input or from a file.
 //
-//   etcdscope visits --seeds 300 --json > visits.json
+//   etcdscope time-travel --seeds 300 --json > visits.json
 //   node tests/browser/visits-in-page.mjs visits.json [MOMENTS-A-VISIT [ENGINE...]]
 
 import assert from "node:assert/strict";

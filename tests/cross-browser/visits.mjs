@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 
+import { nativeHash } from "../browser/native-hash.mjs";
 import { serveDist } from "../browser/browser.mjs";
 import { distPath } from "../browser/build.mjs";
 import { serveFaulty } from "../browser/faulty-host.mjs";
@@ -165,11 +166,9 @@ async function paste(page, base) {
 
 /** A link of an earlier day by its address, and forty visits as the first release wrote them. */
 async function released(page, base) {
-  const endings = text("tests/scripts/editions.txt").trim().split("\n");
-  const hashes = Object.fromEntries(endings.map((it) => it.split(" ")).map((it) => [it[0], it[2]]));
   const lesson = "tests/scripts/links/lesson.txt";
   await enter(page, `${base}?mode=workbench&lang=en${text(lesson).split("\n")[0]}`);
-  await page.until(async (hash) => (await (await window.etcdscopeReady).hash()) === hash, hashes[lesson]);
+  await page.until(async (hash) => (await (await window.etcdscopeReady).hash()) === hash, nativeHash(text(lesson)));
   const folder = "tests/scripts/released";
   for (const file of readdirSync(new URL(folder, ROOT))) {
     const script = text(`${folder}/${file}`);
@@ -177,7 +176,7 @@ async function released(page, base) {
       await (await window.etcdscopeReady).open(script);
       return (await window.etcdscopeReady).hash();
     }, script);
-    assert.equal(now, hashes[`${folder}/${file}`], file);
+    assert.equal(now, nativeHash(script), file);
   }
 }
 

@@ -310,7 +310,7 @@ fn verdict_is_unknown_when_the_search_budget_is_too_small() {
 }
 
 /// Compares the checker with trying every order, on short random histories that are both valid and
-/// invalid. `etcdscope linear --histories N` does the same for any number of histories.
+/// invalid. `etcdscope linearizability --histories N` does the same for any number of histories.
 #[test]
 fn checker_agrees_with_brute_force_search() {
     let (mut valid, mut invalid) = (0, 0);

@@ -14,7 +14,6 @@ mod database;
 mod db_command;
 mod determinism;
 mod docs;
-mod editions;
 mod export;
 mod file_encodings;
 mod go_compile_errors;

@@ -14,9 +14,9 @@ use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use miniz_oxide::inflate::decompress_to_vec;
 use proof::validator;
 use serde_json::Value;
-use session::{Navigation, Seek, Session, script::Script};
+use session::{Navigation, Seek, Session, link, script::Script, stored};
 
-use crate::{editions::read_script, tier::by_tier};
+use crate::tier::by_tier;
 
 fn file_names(directory: impl AsRef<Path>) -> BTreeSet<String> {
     let entries = fs::read_dir(directory).expect("the directory exists");
@@ -36,6 +36,17 @@ fn saved(name: &str) -> Vec<PathBuf> {
 
 fn read(path: impl AsRef<Path>) -> String {
     fs::read_to_string(path).expect("the file is readable")
+}
+
+/// Reads a script, or the script of a share link.
+fn read_script(file: &Path) -> String {
+    let text = read(file);
+    let packed = link::packed(text.lines().next().unwrap_or_default());
+    let Some(packed) = packed.ok().flatten() else {
+        return text;
+    };
+    let script = decompress_to_vec(&packed).expect("the link decompresses");
+    link::validate_script(script).expect("the link is complete")
 }
 
 /// Describes the playhead and the cluster there, like `outcomeOf` in `tests/browser/recordings.mjs`.
@@ -87,20 +98,37 @@ fn outcome_of_every_branch(mut session: Session) -> String {
     text
 }
 
-/// Opens a script, and then the script that today's version saves of it.
-fn open_and_reopen(script: &str) -> [Session; 2] {
-    let opened = Session::from_script(script).expect("the script replays");
-    let reopened = Session::from_script(&opened.script()).expect("the saved script replays");
-    [opened, reopened]
+/// Opens a script, and checks that every input is kept or listed, and that saving and reopening is stable.
+fn open_whole(file: &Path) -> Session {
+    let script = read_script(file);
+    let upgraded = stored::script::upgrade(&script).expect("the script has an earlier version");
+    assert_eq!(stored::script::upgrade(&upgraded), None, "{file:?}");
+    let opened = Session::from_script(&script).expect("the script replays");
+    let saved = opened.script();
+    let count = |text: &str| {
+        Script::parse(text)
+            .expect("the script parses")
+            .inputs()
+            .count()
+    };
+    let skipped = opened
+        .earlier_release()
+        .map_or(0, |earlier| earlier.skipped.len());
+    assert_eq!(count(&saved) + skipped, count(&script), "{file:?}");
+    let reopened = Session::from_script(&saved).expect("the saved script replays");
+    assert_eq!(reopened.script(), saved, "{file:?}");
+    opened
 }
 
 #[test]
 fn released_scripts_and_links_keep_their_branches_and_playhead() {
     for file in [saved("session.script"), saved("session.link")].concat() {
         let expected = read(file.with_extension("outcome"));
-        for session in open_and_reopen(&read_script(&file)) {
-            assert_eq!(outcome_of_every_branch(session), expected, "{file:?}");
-        }
+        assert_eq!(
+            outcome_of_every_branch(open_whole(&file)),
+            expected,
+            "{file:?}"
+        );
     }
 }
 
@@ -112,22 +140,62 @@ fn released_links_keep_their_question() {
     }
 }
 
+/// Lists a session's skipped inputs, the lines of `recorded` that its outcome lacks, and those that it adds.
+fn differences(session: &Session, recorded: &str) -> String {
+    let (outcome, mut text) = (outcome(session), String::new());
+    for skipped in session
+        .earlier_release()
+        .iter()
+        .flat_map(|earlier| &earlier.skipped)
+    {
+        writeln!(text, "skipped input {}: {}", skipped.index, skipped.reason)
+            .expect("a String accepts any text");
+    }
+    for (sign, own, other) in [('-', recorded, &*outcome), ('+', &outcome, recorded)] {
+        for line in own
+            .lines()
+            .filter(|line| !other.lines().any(|known| known == *line))
+        {
+            writeln!(text, "{sign} {line}").expect("a String accepts any text");
+        }
+    }
+    text
+}
+
+/// Returns the lines below the heading `# FILE …`.
+fn section<'a>(text: &'a str, file: &str) -> Option<&'a str> {
+    let mut sections = text.trim_end().split("\n\n");
+    let (_, lines) = sections.find_map(|section| {
+        section
+            .strip_prefix(&format!("# {file} "))?
+            .split_once('\n')
+    })?;
+    Some(lines)
+}
+
 #[test]
-fn early_scripts_and_links_keep_their_keys_leases_and_members() {
+fn early_scripts_and_links_keep_their_keys_leases_and_members_except_as_reviewed() {
     let root = Path::new("tests/scripts");
-    let outcomes = read(root.join("outcomes.txt"));
-    for directory in ["links", "released"] {
+    let (outcomes, reviewed) = (
+        read(root.join("outcomes.txt")),
+        read(root.join("differences.txt")),
+    );
+    let mut unreviewed = String::new();
+    for directory in ["links", "released", "lines", "version-8"] {
         for name in file_names(root.join(directory)) {
-            let heading = format!("# {directory}/{name} ");
-            let mut sections = outcomes.trim_end().split("\n\n");
-            let (_, expected) = sections
-                .find_map(|section| section.strip_prefix(&heading)?.split_once('\n'))
-                .unwrap_or_else(|| panic!("outcomes.txt has no section for {name}"));
-            for session in open_and_reopen(&read_script(&root.join(directory).join(&name))) {
-                assert_eq!(outcome(&session), expected, "{directory}/{name}");
+            let file = format!("{directory}/{name}");
+            let recorded = section(&outcomes, &file).expect("outcomes.txt has every file");
+            let found = differences(&open_whole(&root.join(&file)), recorded);
+            if found.trim_end() != section(&reviewed, &file).unwrap_or_default() {
+                writeln!(unreviewed, "# {file} (REASON)\n{found}")
+                    .expect("a String accepts any text");
             }
         }
     }
+    assert!(
+        unreviewed.is_empty(),
+        "Find the reason for each change, and add it to differences.txt:\n\n{unreviewed}"
+    );
 }
 
 #[test]

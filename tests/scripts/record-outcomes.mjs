@@ -1,4 +1,4 @@
-// Records the keys, leases and members that published builds show for the saved sessions in `links` and `released`.
+// Records the keys, leases and members that published builds show for the saved sessions in this directory.
 //
 //   node tests/scripts/record-outcomes.mjs DIST… >tests/scripts/outcomes.txt
 //
@@ -14,7 +14,7 @@ import { api, apiReady } from "../browser/api.mjs";
 import { launch } from "../browser/browser.mjs";
 import { outcomeOf } from "../browser/recordings.mjs";
 
-const files = ["links", "released"].flatMap((directory) =>
+const files = ["links", "released", "lines", "version-8"].flatMap((directory) =>
   readdirSync(join(import.meta.dirname, directory)).map((name) => `${directory}/${name}`),
 );
 const browser = await launch();

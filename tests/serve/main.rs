@@ -42,7 +42,7 @@ impl TestServer {
 
     fn start_command(command: &mut Command, flags: &[&str]) -> Self {
         let mut child = command
-            .args(["--ports=0,0,0", "--control=0"])
+            .args(["--ports=0,0,0", "--control-port=0"])
             .args(flags)
             .stdout(Stdio::piped())
             .spawn()
@@ -263,7 +263,7 @@ async fn grpc_put_is_served_and_saved_in_the_recording() {
     let response = PutResponse::decode(&response[5..]).expect("the body is a PutResponse");
     assert_eq!(response.header.map(|header| header.revision), Some(2));
 
-    let (_, recording) = server.control("GET", "/visit", "");
+    let (_, recording) = server.control("GET", "/recording", "");
     let script = recording
         .split_once("\r\n\r\n")
         .expect("the response has headers and a body")
@@ -318,7 +318,11 @@ fn port_in_use_error_names_the_port_and_the_ports_flag() {
     let server = TestServer::start_headless();
     let port = server.ports[0];
     let second = Command::new(SERVER_BINARY)
-        .args(["--headless", &format!("--ports={port},0,0"), "--control=0"])
+        .args([
+            "--headless",
+            &format!("--ports={port},0,0"),
+            "--control-port=0",
+        ])
         .output()
         .expect("the server binary starts");
     let stderr = String::from_utf8_lossy(&second.stderr).into_owned();
@@ -330,27 +334,23 @@ fn port_in_use_error_names_the_port_and_the_ports_flag() {
 }
 
 #[test]
-fn legacy_and_current_flag_names_configure_the_same_cluster() {
+fn settings_are_in_the_recording_and_in_its_file() {
     let directory = env!("CARGO_TARGET_TMPDIR");
-    for (settings, record) in [("--world", "--visit"), ("--settings", "--record")] {
-        let file = format!("{directory}/serve{record}-{}.txt", std::process::id());
-        let flags = ["--headless", settings, "release=3.5", record, &file];
-        let mut server = TestServer::start_with_flags(&flags);
-        for route in ["/visit", "/recording"] {
-            let (_, script) = server.control("GET", route, "");
-            assert!(script.contains("release=3.5"), "{route}: {script}");
-        }
-        let signal = Command::new("kill")
-            .arg(server.child.id().to_string())
-            .status();
-        assert!(signal.expect("kill can be started").success());
-        assert_eq!(
-            server.child.wait().expect("the server exits").code(),
-            Some(0)
-        );
-        let script = std::fs::read_to_string(&file).expect("the session was saved");
-        assert!(script.contains("release=3.5"), "{script}");
-    }
+    let file = format!("{directory}/serve-record-{}.txt", std::process::id());
+    let flags = ["--headless", "--settings", "release=3.5", "--record", &file];
+    let mut server = TestServer::start_with_flags(&flags);
+    let (_, script) = server.control("GET", "/recording", "");
+    assert!(script.contains("release=3.5"), "{script}");
+    let signal = Command::new("kill")
+        .arg(server.child.id().to_string())
+        .status();
+    assert!(signal.expect("kill can be started").success());
+    assert_eq!(
+        server.child.wait().expect("the server exits").code(),
+        Some(0)
+    );
+    let script = std::fs::read_to_string(&file).expect("the session was saved");
+    assert!(script.contains("release=3.5"), "{script}");
 }
 
 #[test]

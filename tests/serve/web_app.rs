@@ -17,7 +17,8 @@ const MEMBER_PORT_INDEX: usize = 0;
 const WEB_APP_PORT_INDEX: usize = 4;
 
 fn start_with_web_app() -> (TestServer, String) {
-    let server = TestServer::start_with_flags(&["--page=0", &format!("--files={WEB_APP_DIR}")]);
+    let server =
+        TestServer::start_with_flags(&["--app-port=0", &format!("--app-dir={WEB_APP_DIR}")]);
     let key = server
         .startup_output
         .split_once("key=")
@@ -105,7 +106,7 @@ fn cluster_is_unavailable_until_the_web_app_is_open() {
         response.contains("422") && text.contains("no page is open"),
         "{text}"
     );
-    let visit = server.control("GET", "/visit", "");
+    let visit = server.control("GET", "/recording", "");
     assert!(visit.0.contains("503"), "{}", visit.0);
     assert!(
         !text.contains(&key) && !visit.1.contains(&key),
@@ -116,7 +117,7 @@ fn cluster_is_unavailable_until_the_web_app_is_open() {
 #[test]
 fn public_url_flag_is_rejected_in_headless_mode() {
     let output = Command::new(env!("CARGO_BIN_EXE_etcdscope-serve"))
-        .args(["--headless", "--published=https://a.example"])
+        .args(["--headless", "--public-url=https://a.example"])
         .output()
         .expect("the server binary starts");
     let stderr = String::from_utf8_lossy(&output.stderr).into_owned();

@@ -73,7 +73,7 @@ async fn route_request(
         return reject(StatusCode::FORBIDDEN, reason);
     };
     match (request.method(), path) {
-        (&Method::GET, "/recording" | "/visit") => {
+        (&Method::GET, "/recording") => {
             let (sender, receiver) = oneshot::channel();
             members.session.send(SessionRequest::GetRecording(sender));
             let script = receiver.await;

@@ -6,6 +6,7 @@ import { deflateRawSync } from "node:zlib";
 
 import { api } from "../api.mjs";
 import { Student } from "../lessons.mjs";
+import { nativeHash } from "../native-hash.mjs";
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 const releasedHomework = (lesson) => read(`data/homework/2926b7da/${lesson}.homework`);
@@ -105,7 +106,7 @@ async function begunInFirstRelease(browser, base) {
 async function ddMatchesNativeBuild(browser, base) {
   const user = await Student.open(browser, base, { query: "&mode=workbench" });
   await api(user.page).open(read("scripts/released/dd.txt"));
-  assert.equal(await user.hash(), read("scripts/editions.txt").match(/dd\.txt \w+ (\w+)/)[1]);
+  assert.equal(await user.hash(), nativeHash(read("scripts/released/dd.txt")));
   await user.leave();
 }
 

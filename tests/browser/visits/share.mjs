@@ -3,10 +3,11 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 
 import { api } from "../api.mjs";
+import { nativeHash } from "../native-hash.mjs";
 import { ROOT } from "../browser.mjs";
 import { nativeBinary } from "../tools.mjs";
 import { Visitor } from "../visitor.mjs";
@@ -141,19 +142,20 @@ async function damaged(browser, base) {
 
 async function fresh(browser, base) {
   const text = (path) => readFileSync(join(ROOT, path), "utf8");
-  const endings = text("tests/scripts/editions.txt").trim().split("\n").map((it) => it.split(" "));
-  for (const [file, , hash] of endings.filter((it) => it[0].includes("/links/"))) {
+  for (const name of readdirSync(join(ROOT, "tests/scripts/links"))) {
+    const file = `tests/scripts/links/${name}`;
+    const hash = nativeHash(text(file));
     const visitor = await Visitor.open(browser, base, { mode: "workbench", query: text(file).split("\n")[0] });
     await visitor.button("Back to my session").waitFor();
     assert.equal(await visitor.hash(), hash, `a link of an earlier day: ${file}`);
-    assert.match(await notice(visitor), /^Shared session\. Your own/, "without an alarm");
+    assert.match(await notice(visitor), /^This session is from an earlier release/);
     await visitor.leave();
   }
 }
 
 async function random(browser, base) {
   const native = nativeBinary("etcdscope");
-  const words = ["visits", "--seeds", String(SEEDS), "--json"];
+  const words = ["time-travel", "--seeds", String(SEEDS), "--json"];
   const stdio = ["ignore", "pipe", "ignore"];
   const told = execFileSync(native, words, { encoding: "utf8", stdio, maxBuffer: 1 << 28 });
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });

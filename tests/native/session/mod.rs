@@ -14,6 +14,7 @@ mod counterfactuals;
 mod delete_guard;
 mod demonstrations;
 mod drawn_outcomes;
+mod earlier_releases;
 mod elections;
 mod error_catalog;
 mod etcd_command;

@@ -98,6 +98,8 @@ pub struct Session {
     runs_past_limits: bool,
     /// The session's beginning, once it has run past a limit.
     ended_recording: Option<std::sync::Arc<script::Record>>,
+    /// See [`Self::earlier_release`].
+    earlier_release: Option<std::sync::Arc<script::EarlierRelease>>,
 }
 
 impl Session {
@@ -115,6 +117,7 @@ impl Session {
             undone: Vec::new(),
             runs_past_limits: false,
             ended_recording: None,
+            earlier_release: None,
         }
     }
 

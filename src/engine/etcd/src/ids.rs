@@ -1,5 +1,7 @@
 //! Generates member, cluster, request and lease IDs with the same formulas as etcd.
 
+use std::ops::RangeInclusive;
+
 use sha1::{Digest, Sha1};
 
 use units::{Arrange, LeaseId, Micros, NodeId};
@@ -62,6 +64,19 @@ impl RequestIds {
             prefix: member.0 << 48,
             suffix: (unix.as_ms() & low_40_bits) << 8,
         }
+    }
+
+    /// Whether a process of `member` that started within `starts` could generate this lease ID.
+    pub fn could_generate_lease_id(
+        member: NodeId,
+        starts: RangeInclusive<Micros>,
+        id: u64,
+    ) -> bool {
+        // The counter adds a millisecond for every 256 requests.
+        let latest = *starts.end() + Micros::from_secs(1);
+        let [first, last] = [*starts.start(), latest]
+            .map(|unix| Self::new(member, unix).next_lease_id().0.cast_unsigned());
+        (first..=last).contains(&id)
     }
 
     /// Returns the next request ID.

@@ -45,6 +45,11 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
     let (language, strings) = (strings.language, strings.share());
     let text = match host.open_status() {
         OpenStatus::Idle | OpenStatus::Opened(ReplayOutcome::Identical)
+            if let Some(earlier) = host.earlier_release_notice() =>
+        {
+            return Some((language.localize(&earlier), earlier.has_known_difference()));
+        }
+        OpenStatus::Idle | OpenStatus::Opened(ReplayOutcome::Identical)
             if browser::is_in_iframe()
                 || !host.is_foreign_session()
                 || host.is_session_notice_dismissed() =>

@@ -32,6 +32,9 @@ pub struct ScriptBranch {
     pub inputs: Vec<ScriptInput>,
     /// The time at which the branch ends.
     pub end: ScriptTime,
+    /// A checksum for each command that started after the fork, or nothing.
+    pub result_checksums: String,
+    pub typed_ids: Vec<super::TypedId>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -53,6 +56,8 @@ impl Script {
                 fork: None,
                 inputs: inputs.collect(),
                 end,
+                result_checksums: String::new(),
+                typed_ids: Vec::new(),
             }],
             playhead: None,
             selection: String::new(),

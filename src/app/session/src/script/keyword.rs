@@ -43,6 +43,8 @@ words! {
         Head "etcdscope",
         Branch "branch",
         End "end",
+        ResultChecksums "result-checksums",
+        TypedIds "typed-ids",
         At "at",
         Select "select",
         Hash "hash",

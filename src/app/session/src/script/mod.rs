@@ -30,33 +30,39 @@
 //! * `borrow PATH BYTES SHA256`: a file that the user must supply to replay the script.
 //! * `endpoint 127.0.0.1:22379`: the shell's default endpoint. `endpoint all` follows the members.
 //! * `run`: a command that is already split into arguments.
+//! * `result-checksums` and `typed-ids`: what a later release needs to compare a branch's results.
 //! * `select TEXT`: the selection in the web app.
 //! * `hash 0123456789abcdef 0.2.0`: the state hash at the playhead and the release that computed it,
 //!   which let a replay check that it reached the same state.
 //!
 //! A line without a time has the time of the previous line. A time without an event count means
 //! that all events due by then have been processed, or that none have been if no time has passed
-//! since the previous line.
+//! since the previous line. An event count only orders a line among the events of its own instant.
 //!
 //! This module knows only the current version. [`crate::stored::script`] upgrades the earlier ones.
 
 mod config;
 mod contents;
+mod differences;
 mod keyword;
 mod limits;
 mod passwords;
 mod play;
 mod read;
+mod results;
 mod save;
 mod token;
 mod write;
 
 pub use config::{SettingProblem, format_config, parse_config, usable_settings};
 pub use contents::{Script, ScriptBranch, ScriptInput};
+pub use differences::{EarlierRelease, NoticeSentence};
 pub use keyword::InputKeyword;
 pub use keyword::{Directive, ExternalCallKeyword, SignalName};
 pub(crate) use limits::{check_size, max_written_len};
 pub use play::Playback;
+pub use results::TypedId;
+pub(crate) use results::result_checksum;
 pub(crate) use save::Record;
 pub use write::Style;
 

@@ -1,15 +1,20 @@
 //! Replays a script incrementally into a new session.
+//!
+//! A script from an earlier release may meet other behavior. Its inputs keep their times and follow their
+//! IDs, and one that no longer applies is skipped.
 
 use super::{
-    BranchPosition, Fork, Playhead, Script, ScriptBranch, ScriptError, ScriptErrorKind,
-    ScriptInput, ScriptTime,
+    BranchPosition, EarlierRelease, Fork, Playhead, Script, ScriptBranch, ScriptError,
+    ScriptErrorKind, ScriptInput, ScriptTime,
+    differences::describe,
     read::{self, ParsedScript},
     save::last_input_stamp,
 };
 use crate::{
-    Navigation, Position, Refusal, Seek, Session, Stamp,
+    Input, Navigation, Position, Refusal, Seek, Session, SkipReason, SkippedInput, Stamp,
     scene::Scene,
-    time::{Replay, Stop},
+    stored::lease_ids::LeaseIdGuesses,
+    time::{Replay, Stop, replace_ids_in_input},
 };
 use bytes::Bytes;
 use sim::Happened;
@@ -23,6 +28,11 @@ pub struct Playback {
     line_numbers: Vec<Vec<usize>>,
     unfinished_at: Option<usize>,
     is_upgraded: bool,
+    /// The inputs that were skipped, which happens only in a script from an earlier release.
+    differences: EarlierRelease,
+    /// For each branch so far, the indexes of its skipped inputs, including those before its fork.
+    skipped_indexes: Vec<Vec<usize>>,
+    lease_ids: LeaseIdGuesses,
     /// The index of the branch that is being replayed.
     branch: usize,
     next_input: usize,
@@ -90,6 +100,9 @@ impl Playback {
             line_numbers,
             unfinished_at,
             is_upgraded,
+            differences: EarlierRelease::default(),
+            skipped_indexes: vec![Vec::new()],
+            lease_ids: LeaseIdGuesses::default(),
             branch: 0,
             next_input: 0,
             previous_stamp: Stamp::default(),
@@ -175,9 +188,16 @@ impl Playback {
         self.next_input = 0;
         let branch = &self.script.branches[self.branch];
         let name = Some(branch.name.clone());
+        let mut skipped = Vec::new();
         if let Some(Fork { branch, at }) = branch.fork {
+            skipped.extend(
+                self.skipped_indexes[branch]
+                    .iter()
+                    .filter(|index| **index < at.inputs),
+            );
             self.seek_in_branch(branch, Some(at))?;
         }
+        self.skipped_indexes.push(skipped);
         self.navigate(Navigation::Fork { name })?;
         self.previous_stamp = self.session.scene.stamp();
         Ok(())
@@ -202,14 +222,85 @@ impl Playback {
         let Some(BranchPosition { inputs, place }) = at else {
             return Ok(());
         };
-        let ScriptTime { time, events } = place;
-        let seek = events.map_or(Seek::To(time), |events| {
-            let entries = &self.session.branches[self.session.current_branch].entries;
-            let events = events.saturating_add(last_input_stamp(entries, inputs).events);
-            let stamp = Stamp { time, events };
-            Seek::At(Position { stamp, inputs })
+        let skipped = self.skipped_indexes[branch].iter();
+        let inputs = inputs - skipped.filter(|index| **index < inputs).count();
+        let position = self.locate(inputs, place)?;
+        self.navigate(Navigation::Seek(Seek::At(position)))
+    }
+
+    /// Finds a position in the current branch, whose end the playhead is at. The input count decides
+    /// first, then the time, and the event count only within that instant.
+    fn locate(&mut self, inputs: usize, place: ScriptTime) -> Result<Position, ScriptError> {
+        let entries = &self.session.branches[self.session.current_branch].entries;
+        let inputs = inputs.min(entries.len());
+        let first = last_input_stamp(entries, inputs);
+        let last = entries
+            .get(inputs)
+            .map_or(self.session.scene.stamp(), |next| next.stamp);
+        let time = place.time.clamp(first.time, last.time);
+        let events = place
+            .events
+            .map(|events| first.events.saturating_add(events));
+        let events = events.unwrap_or(u64::MAX).min(last.events);
+        if place.events.is_some() && !self.is_from_earlier_release() {
+            return Ok(Position {
+                stamp: Stamp { time, events },
+                inputs,
+            });
+        }
+        self.navigate(Navigation::Seek(match time > first.time {
+            true => Seek::To(Micros(time.0 - 1)),
+            false => Seek::At(Position {
+                stamp: first,
+                inputs,
+            }),
+        }))?;
+        let mut scene = self.session.scene.clone();
+        while scene.world.event_count() < events
+            && scene.world.next_event_at().is_some_and(|due| due <= time)
+        {
+            scene.step();
+        }
+        let events = scene.world.event_count();
+        Ok(Position {
+            stamp: Stamp { time, events },
+            inputs,
+        })
+    }
+
+    /// Replaces the IDs that the user typed with those that the same commands return today.
+    fn follow_ids(&mut self, input: &mut Input) {
+        let (session, recorded) = (&self.session, &self.script.branches[self.branch].typed_ids);
+        // A skipped command changes the numbers of the later runs.
+        let can_follow = self
+            .differences
+            .skipped
+            .iter()
+            .all(|skipped| matches!(skipped.input, Input::Fault(_)));
+        replace_ids_in_input(input, &mut |id| match self.is_upgraded {
+            true => self.lease_ids.follow(id, session),
+            false => {
+                let typed = recorded.iter().find(|typed| typed.id == id && can_follow)?;
+                session.branches[session.current_branch].id_in_place_of(*typed)
+            }
         });
-        self.navigate(Navigation::Seek(seek))
+    }
+
+    /// Lists the latest input as skipped.
+    fn skip(&mut self, refusal: Refusal) {
+        let branch = &self.script.branches[self.branch];
+        let ScriptInput { place, input } = branch.inputs[self.next_input - 1].clone();
+        let index = branch.fork.map_or(0, |fork| fork.at.inputs) + self.next_input - 1;
+        self.skipped_indexes[self.branch].push(index);
+        self.differences
+            .skipped_texts
+            .push(describe(&input, &self.session.scene.member_names()));
+        self.differences.skipped.push(SkippedInput {
+            index,
+            time: place.time,
+            input,
+            reason: SkipReason::Rejected(refusal),
+        });
     }
 
     fn navigate(&mut self, navigation: Navigation) -> Result<(), ScriptError> {
@@ -240,6 +331,11 @@ impl Playback {
         self.is_upgraded || hash.is_some_and(|hash| hash.release != crate::provenance::RELEASE)
     }
 
+    /// Returns the inputs that no longer apply. Only a script from an earlier release can have any.
+    pub fn skipped_inputs(&self) -> &[SkippedInput] {
+        &self.differences.skipped
+    }
+
     /// Returns the number of the script's last line if its last branch has no `end` line. The app always
     /// writes one, so the script was either cut off or written by hand.
     pub const fn unfinished_at(&self) -> Option<usize> {
@@ -247,7 +343,20 @@ impl Playback {
     }
 
     /// Consumes the playback and returns the replayed session.
-    pub fn into_session(self) -> Session {
+    pub fn into_session(mut self) -> Session {
+        let hash = self.script.hash.as_ref();
+        if self.is_from_earlier_release() && self.script.command_count() > 0 {
+            let mut branches = self.session.branches.iter().zip(&self.script.branches);
+            let changed = branches.find_map(|(branch, recorded)| {
+                branch.first_changed_command(&recorded.result_checksums)
+            });
+            self.differences.first_changed_command = changed.map(str::to_owned);
+            if self.differences.has_known_difference()
+                || hash.is_none_or(|hash| hash.state != self.session.hash())
+            {
+                self.session.earlier_release = Some(self.differences.into());
+            }
+        }
         self.session
     }
 }
@@ -263,6 +372,8 @@ impl Replay for Playback {
         let ScriptTime { time, events } = input.map_or(branch.end, |input| input.place);
         match events {
             None if time > previous.time => Stop::Time(time),
+            // The count only orders the input among the events of its own instant.
+            Some(_) if self.session.next_event_time() != Some(time) => Stop::Time(time),
             events => Stop::At(Stamp {
                 time,
                 events: previous.events.saturating_add(events.unwrap_or(0)),
@@ -278,12 +389,22 @@ impl Replay for Playback {
         let next = self.script.branches[self.branch]
             .inputs
             .get(self.next_input);
-        let Some(ScriptInput { input, .. }) = next.cloned() else {
+        let Some(ScriptInput { mut input, .. }) = next.cloned() else {
             return false;
         };
         self.previous_stamp = self.session.scene.stamp();
         self.next_input += 1;
-        self.refusal = self.session.apply_recorded_input(input).err();
+        let is_earlier = self.is_from_earlier_release();
+        if is_earlier {
+            self.follow_ids(&mut input);
+        }
+        match self.session.apply_recorded_input(input) {
+            // The user can supply a missing file, and open the session again.
+            Err(refusal) if is_earlier && !matches!(refusal, Refusal::Absent(_)) => {
+                self.skip(refusal)
+            }
+            result => self.refusal = result.err(),
+        }
         self.refusal.is_none()
     }
 }

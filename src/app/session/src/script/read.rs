@@ -6,7 +6,8 @@ use bytes::Bytes;
 
 use super::{
     BranchPosition, Directive, Fork, INPUTS_MAX, InputKeyword, Playhead, RecordedHash, Script,
-    ScriptBranch, ScriptError, ScriptErrorKind, ScriptInput, ScriptTime, TIME_MAX, VERSION,
+    ScriptBranch, ScriptError, ScriptErrorKind, ScriptInput, ScriptTime, TIME_MAX, TypedId,
+    VERSION,
     config::{self},
     keyword::COPY_KEYWORD,
     keyword::{ExternalCallKeyword, SignalName},
@@ -106,6 +107,8 @@ fn empty_branch(name: String, fork: Option<Fork>) -> ScriptBranch {
         fork,
         inputs: Vec::new(),
         end,
+        result_checksums: String::new(),
+        typed_ids: Vec::new(),
     }
 }
 
@@ -146,6 +149,15 @@ impl ScriptParser {
                 ))?;
                 self.current_branch().end = end;
                 self.has_ended = true;
+            }
+            Directive::ResultChecksums => rest
+                .trim()
+                .clone_into(&mut self.current_branch().result_checksums),
+            Directive::TypedIds => {
+                let Some(ids) = rest.split_whitespace().map(TypedId::parse).collect() else {
+                    return syntax_error("expected IDs such as 3.0:694d77aa9e38260f");
+                };
+                self.current_branch().typed_ids = ids;
             }
             Directive::At => self.parse_playhead(rest)?,
             Directive::Select => self.script.selection = next_text_token(rest)?.0,

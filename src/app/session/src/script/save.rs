@@ -43,10 +43,14 @@ impl Session {
     }
 
     fn script_of_all_branches(&self) -> Option<Script> {
-        let branches = self
-            .branches
-            .iter()
-            .map(|branch| self.to_script_branch(branch, branch.parent));
+        let branches = self.branches.iter().map(|branch| {
+            let saved = self.to_script_branch(branch, branch.parent)?;
+            Some(ScriptBranch {
+                result_checksums: branch.result_checksums(),
+                typed_ids: branch.typed_ids(saved.inputs.iter().map(|saved| &saved.input)),
+                ..saved
+            })
+        });
         let branches: Vec<ScriptBranch> = branches.collect::<Option<_>>()?;
         if branches.iter().any(|branch| branch.end.time > TIME_MAX) {
             return None;
@@ -127,6 +131,8 @@ impl Session {
             }),
             inputs,
             end: encoder.encode(tip.stamp(), tip.has_no_due_events()),
+            result_checksums: String::new(),
+            typed_ids: Vec::new(),
         })
     }
 }

@@ -109,6 +109,13 @@ impl<'a> Writer<'a> {
         }
         let end = self.format_next_time(branch.end);
         self.write_directive(Directive::End, &[&end]);
+        if !branch.result_checksums.is_empty() {
+            self.write_directive(Directive::ResultChecksums, &[&branch.result_checksums]);
+        }
+        if !branch.typed_ids.is_empty() {
+            let ids = Vec::from_iter(branch.typed_ids.iter().map(|id| id.to_text()));
+            self.write_directive(Directive::TypedIds, &[&ids.join(" ")]);
+        }
     }
 
     fn format_next_time(&mut self, place: ScriptTime) -> String {

@@ -7,6 +7,7 @@ use crate::{
     Report, Status,
     event_log::Source,
     scene::{Scene, TimelineEvent},
+    script::result_checksum,
     terminal::command_output::CommandOutput,
     view::CommandSummary,
 };
@@ -95,6 +96,8 @@ impl Scene {
         shell.transcript.set_command_summary(line, did);
         shell.last = Some((run, printed, exit_code));
         if let Some(report) = shell.report_of(run) {
+            self.timeline_events
+                .push(TimelineEvent::Result(run, result_checksum(&report)));
             self.finished_reports.push((run, report));
         }
     }

@@ -87,6 +87,14 @@ pub(crate) struct CreatedId {
     pub(crate) id: u64,
 }
 
+/// A record that a command ended.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct CommandResult {
+    pub(crate) at: Position,
+    pub(crate) run: u64,
+    pub(crate) checksum: u16,
+}
+
 /// The events of one branch.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Chronicle {
@@ -95,7 +103,7 @@ pub(crate) struct Chronicle {
     /// The positions at which the members or the alarms may have changed.
     pub(crate) reconfigurations: List<Position>,
     /// Each lease's 1-based number in grant order.
-    lease_numbers: Map<LeaseId, u64>,
+    pub(crate) lease_numbers: Map<LeaseId, u64>,
     grant_count: u64,
     pub(crate) elections: List<LeaderChange>,
     pub(crate) commits: List<CommitRecord>,
@@ -103,6 +111,7 @@ pub(crate) struct Chronicle {
     pub(crate) faults: List<FaultRecord>,
     pub(crate) commands: List<CommandStart>,
     pub(crate) created_ids: List<CreatedId>,
+    pub(crate) results: List<CommandResult>,
     /// The positions at which a member started a campaign, granted a vote or received a vote.
     votes: List<Position>,
 }
@@ -123,6 +132,7 @@ impl Chronicle {
                     TimelineEvent::Command(_)
                         | TimelineEvent::Request(..)
                         | TimelineEvent::CreatedId(..)
+                        | TimelineEvent::Result(..)
                 ),
             };
             if let Some(done) = pending.take_if(|_| !continues) {
@@ -151,6 +161,9 @@ impl Chronicle {
                 }
                 TimelineEvent::CreatedId(run, id) => {
                     self.created_ids.push_back(CreatedId { at, run, id });
+                }
+                TimelineEvent::Result(run, checksum) => {
+                    self.results.push_back(CommandResult { at, run, checksum })
                 }
                 TimelineEvent::Request(run, key) => requests.push((run, key)),
                 TimelineEvent::Typed(command, line) => {
@@ -300,6 +313,7 @@ impl Chronicle {
             faults: events_up_to(&self.faults, here, |fault| fault.at),
             commands: events_up_to(&self.commands, here, |started| started.at),
             created_ids: events_up_to(&self.created_ids, here, |created| created.at),
+            results: events_up_to(&self.results, here, |result| result.at),
             votes: events_up_to(&self.votes, here, |at| *at),
         }
     }
@@ -319,6 +333,7 @@ impl Chronicle {
         self.faults = events_from(&self.faults, before, |fault| fault.at);
         self.commands = events_from(&self.commands, before, |started| started.at);
         self.created_ids = events_from(&self.created_ids, before, |created| created.at);
+        self.results = events_from(&self.results, before, |result| result.at);
         self.votes = events_from(&self.votes, before, |at| *at);
     }
 

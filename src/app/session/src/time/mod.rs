@@ -22,10 +22,11 @@ mod undo;
 mod waterfall;
 
 pub(super) use branch::{Branch, COMMITS_MAX, Fork, INPUTS_MAX};
-pub(super) use chronicle::{Chronicle, CommitRecord, LeaseEvent, partition_point};
+pub(super) use chronicle::{Chronicle, CommandStart, CommitRecord, LeaseEvent, partition_point};
 pub use demonstration::{Demonstration, DemonstrationStep};
 pub use facts::ReplayedStep;
 pub use position::Position;
+pub(crate) use rebase::replace_ids_in_input;
 pub use rebase::{Pairing, Rebase, RebaseError, SkipReason, SkippedInput, find_generated_ids};
 pub(super) use replay::{BranchReplay, Replay, ReplayTarget, Stop};
 pub(super) use undo::Undone;

@@ -97,6 +97,7 @@ impl Session {
             reports: self.reports.clone(),
             undone: Vec::new(),
             runs_past_limits: self.runs_past_limits,
+            earlier_release: None,
             ended_recording: (self.ended_recording.as_ref())
                 .map(|record| Arc::clone(record.current_branch.as_ref().unwrap_or(record))),
         }

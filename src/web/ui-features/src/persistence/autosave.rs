@@ -159,7 +159,12 @@ fn save_session(unsaved: UnsavedSession<'_>) {
         }
         summary.title = stored.title;
     }
-    let text = script.to_text(Style::Short);
+    let mut text = script.to_text(Style::Short);
+    let original = &mut document.original_script;
+    original.take_if(|(_, inputs)| *inputs != document::hash_of_inputs(&text));
+    if let Some((original, _)) = original {
+        text = original.to_string();
+    }
     sessions::write(
         &summary,
         &document::encode_contents(&text, &drafts, unsaved.speed),

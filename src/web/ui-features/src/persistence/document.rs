@@ -202,10 +202,17 @@ pub fn input_lines(script: &str) -> impl Iterator<Item = &str> {
     let is_input = |line: &&str| {
         !matches!(
             line.split(' ').next(),
-            Some("end" | "at" | "hash" | "select")
+            Some("end" | "result-checksums" | "typed-ids" | "at" | "hash" | "select")
         )
     };
     script.lines().filter(is_input)
+}
+
+/// Returns a hash of a script's [`input_lines`].
+pub(super) fn hash_of_inputs(script: &str) -> u64 {
+    let mut hash = StateHash::new();
+    input_lines(script).for_each(|line| _ = hash.bytes(line.as_bytes()));
+    hash.finish()
 }
 
 /// Adds a session from elsewhere to the store, without replacing another. Returns its ID there, and whether

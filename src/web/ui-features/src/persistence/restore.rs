@@ -5,11 +5,11 @@ use std::cell::{Cell, RefCell};
 
 use wasm_bindgen_futures::spawn_local;
 
-use super::document::{Activity, decode_state, script_of};
+use super::document::{Activity, decode_state, hash_of_inputs, script_of};
 use crate::tab::{self, Tab};
 use session::{
     Session,
-    script::{Playback, ScriptError},
+    script::{Playback, ScriptError, Style},
 };
 use ui_base::{
     assets,
@@ -166,8 +166,15 @@ pub(crate) async fn open_activity(host: &Host, activity: Activity) {
 
 fn to_restored(session: Session, opened: Opened) -> RestoredSession {
     let ((drafts, speed), summary) = (decode_state(&opened.contents), opened.summary);
+    let mut document = Document::stored(&session, summary.id, !opened.is_owned, summary.is_work);
+    if session.earlier_release().is_some()
+        && let Some(script) = session.to_script()
+    {
+        let inputs = hash_of_inputs(&script.to_text(Style::Short));
+        document.original_script = Some((script_of(&opened.contents).into(), inputs));
+    }
     RestoredSession {
-        document: Document::stored(&session, summary.id, !opened.is_owned, summary.is_work),
+        document,
         session,
         drafts,
         speed,

@@ -20,6 +20,9 @@ pub struct Document {
     pub is_borrowed: bool,
     /// Whether the user has added an input, so that only they may delete the session.
     pub has_own_inputs: bool,
+    /// The script that an earlier release stored, and a hash of the session's inputs when it was opened. That
+    /// script stays in the store until the inputs change.
+    pub original_script: Option<(std::rc::Rc<str>, u64)>,
     /// The number of inputs that the session was created or opened with, or last saved as work.
     initial_inputs: usize,
     /// Whether the session has been shown since it was last saved.

@@ -1,7 +1,7 @@
 //! The state that is saved with a session besides its inputs, and the status of restoring a session.
 
 use super::{Drafts, Host, input_queue::INTERRUPTED_INPUT_PREFIX};
-use session::script::Playback;
+use session::script::{EarlierRelease, Playback};
 
 /// The status of restoring the session that was last open in this browser tab.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -75,6 +75,9 @@ impl ReplayOutcome {
 /// with this prefix do not count as user work that is worth saving.
 const PANEL_STATE_PREFIX: &str = "looked/";
 
+/// The panel state that is set once the user has dismissed [`Host::earlier_release_notice`].
+pub(super) const EARLIER_RELEASE_STATE: &str = "earlier-release";
+
 impl Host {
     /// Returns the status of restoring the last saved session.
     pub fn restore_status(&self) -> RestoreStatus {
@@ -97,6 +100,15 @@ impl Host {
     /// Stores a panel's view state, so that it is restored with the session.
     pub fn set_panel_state(&self, panel: &str, state: String) {
         write_state(&self.drafts(), panel, state);
+    }
+
+    /// Returns the notice that the session is from an earlier release, until the user dismisses it.
+    pub fn earlier_release_notice(&self) -> Option<EarlierRelease> {
+        let earlier = self.read(|session| session.earlier_release().cloned())?;
+        // The readers of an embed can do nothing about a mere possibility.
+        let is_wanted =
+            earlier.has_known_difference() || !ui_base::platform::browser::is_in_iframe();
+        (is_wanted && self.panel_state(EARLIER_RELEASE_STATE).is_empty()).then_some(earlier)
     }
 
     /// Returns the number of inputs in the active session.

@@ -125,6 +125,10 @@ impl Host {
     /// Hides the notice about the opened session in this browser tab, until another one is opened.
     /// The session that was set aside is kept.
     pub fn dismiss_session_notice(&self) {
+        if self.earlier_release_notice().is_some() {
+            self.set_panel_state(super::saved::EARLIER_RELEASE_STATE, "seen".to_owned());
+            self.notify_changed();
+        }
         self.inner.sessions.notice_dismissed.set(Some(true));
         Key::HiddenNotice.set(&link_id(&Route::current().fragment().unwrap_or_default()));
         self.set_open_status(OpenStatus::Idle);

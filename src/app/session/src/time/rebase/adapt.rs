@@ -1,6 +1,6 @@
 //! Carries an original input over to the new branch, where its shell, its command or its IDs may differ.
 
-use super::{Rebase, ids::replace_ids};
+use super::{Rebase, ids::replace_ids_in_input};
 use crate::{
     Input, JournalEntry, Refusal,
     event_log::Body,
@@ -140,33 +140,13 @@ impl Rebase {
 
     fn follow_ids(&self, input: &mut Input) -> Result<(), SkipReason> {
         let mut is_missing = false;
-        let mut follow = |text: &str| {
-            replace_ids(text, &mut |id| {
-                let new = self.pairing.new_id(id, self.next)?;
-                is_missing |= new.is_none();
-                new
-            })
-        };
-        match input {
-            Input::Submit { line: text, .. } | Input::Stdin { text, .. } => *text = follow(text),
-            Input::Run { command, .. } => {
-                command.text = follow(&command.text);
-                for word in command.words.iter_mut().chain(&mut command.stdin) {
-                    if let Ok(text) = str::from_utf8(word) {
-                        *word = follow(text).into_bytes();
-                    }
-                }
-            }
-            Input::File { bytes, .. } => {
-                if let Ok(text) = str::from_utf8(bytes) {
-                    *bytes = follow(text).into();
-                }
-                // Other parts of a file may still be needed.
-                return Ok(());
-            }
-            _ => {}
-        }
-        if is_missing {
+        replace_ids_in_input(input, &mut |id| {
+            let new = self.pairing.new_id(id, self.next)?;
+            is_missing |= new.is_none();
+            new
+        });
+        // Other parts of a file may still be needed.
+        if is_missing && !matches!(input, Input::File { .. }) {
             Err(SkipReason::IdWasNotCreated)
         } else {
             Ok(())

@@ -2,6 +2,8 @@
 
 use std::ops::Range;
 
+use crate::Input;
+
 /// A shorter ID was chosen by a client, and is the same everywhere.
 const GENERATED_DIGITS_MIN: usize = 12;
 
@@ -49,4 +51,29 @@ pub(super) fn replace_ids(text: &str, replacement: &mut dyn FnMut(u64) -> Option
         from = range.end;
     }
     replaced + &text[from..]
+}
+
+/// Like [`replace_ids`], for all the text of an input.
+pub(crate) fn replace_ids_in_input(
+    input: &mut Input,
+    replacement: &mut dyn FnMut(u64) -> Option<u64>,
+) {
+    let mut follow = |text: &str| replace_ids(text, replacement);
+    match input {
+        Input::Submit { line: text, .. } | Input::Stdin { text, .. } => *text = follow(text),
+        Input::Run { command, .. } => {
+            command.text = follow(&command.text);
+            for word in command.words.iter_mut().chain(&mut command.stdin) {
+                if let Ok(text) = str::from_utf8(word) {
+                    *word = follow(text).into_bytes();
+                }
+            }
+        }
+        Input::File { bytes, .. } => {
+            if let Ok(text) = str::from_utf8(bytes) {
+                *bytes = follow(text).into();
+            }
+        }
+        _ => {}
+    }
 }

@@ -16,6 +16,7 @@ mod queries;
 
 pub use adapt::{SkipReason, SkippedInput};
 pub use ids::find_generated_ids;
+pub(crate) use ids::replace_ids_in_input;
 pub use pairing::Pairing;
 
 use std::collections::VecDeque;
