@@ -9,7 +9,7 @@ use session::{
 use sim::{Config, Delay, Node, Power, normalized_host_port};
 use units::Micros;
 
-use std::io::Read as _;
+use std::{cell::Cell, collections::BTreeSet, io::Read as _};
 
 const SEED_COUNT: u64 = 50;
 
@@ -348,6 +348,22 @@ fn force_new_cluster_on_a_member_with_a_shorter_log_is_reported_as_harm() {
             forced,
         )
     });
+}
+
+/// In some clusters, one survivor missed a write. Healing its links must not deliver that write.
+#[test]
+fn lost_quorum_leaves_a_survivor_behind_if_the_leader_failed() {
+    let behind = Cell::new(0);
+    check_every_seed(TaskKind::Alone, |_, session| {
+        let nodes = session.world().nodes();
+        let logs: BTreeSet<_> = nodes
+            .filter(|node| node.power() == Power::Up)
+            .map(|node| node.disk().synced_index())
+            .collect();
+        behind.set(behind.get() + u64::from(logs.len() > 1));
+        Ok(())
+    });
+    assert!(behind.get() >= SEED_COUNT / 10, "{}", behind.get());
 }
 
 /// Saves a snapshot from the survivor with the longest log, and restores three new members from it.

@@ -44,8 +44,13 @@ impl Plan {
         }
         lines.push("sleep 1".to_owned());
         match self.task.kind {
-            TaskKind::Replace | TaskKind::Alone => {
+            TaskKind::Replace => {
                 self.push_sim_commands_for_broken_members(&mut lines, &["kill M", "disk M wipe"]);
+            }
+            // A killed leader's kernel would still deliver the write that `behind` must miss.
+            TaskKind::Alone => {
+                let failure = ["kill M --power", "disk M wipe"];
+                self.push_sim_commands_for_broken_members(&mut lines, &failure);
             }
             TaskKind::Damaged => {
                 self.push_sim_commands_for_broken_members(
