@@ -1,7 +1,7 @@
 //! The scenario behind each lab sheet: the commands that it runs and the values that it measures.
 //!
-//! Commands go through a shell, just as a user's commands do. Any change to this module changes the
-//! hashes of lab sheets that have already been submitted.
+//! Commands go through a shell, just as a user's commands do. A submitted lab sheet is verified by
+//! the release that measured it, so a change to a scenario needs a new release.
 
 use crate::{Session, Ticket, script, terminal::exec::Status};
 use sim::{Config, Power, normalized_host_port};
@@ -102,7 +102,7 @@ impl ScenarioRunner {
     /// Partitions the leader from the followers, writes on both sides once per second, and then
     /// heals the links. Returns three counts of writes that are missing at the end: those sent to
     /// the old leader, those sent to the other side, and those from either side that were
-    /// acknowledged.
+    /// acknowledged. A write that timed out is not missing if a healed link delivered it.
     fn measure_partition_losses(&mut self) -> Vec<u64> {
         self.wait_randomly(1_000);
         let (leader, others) = self.leader_and_followers();

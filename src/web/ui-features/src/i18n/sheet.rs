@@ -51,14 +51,14 @@ ui_base::texts! {
                     working and the other side has to wait.",
             procedure: "Each run isolates the leader from the other two members. For 10 s, a client \
                    on each side writes a new key every second, with a timeout of 0.9 s. Then the \
-                   partition heals.",
+                   partition heals, and TCP delivers the messages that were waiting on the cut links.",
             labels: &[
                 "How many of the 10 writes sent to the isolated leader are never committed?",
                 "How many of the 10 writes sent to the other side are never committed?",
                 "Writes that returned OK but were lost",
             ],
-            question: "On each side, why are some writes never committed? If a client doesn't receive \
-                  `OK`, what does it know about its write?",
+            question: "The first write on each side times out. Why is one of them committed anyway, and \
+                  the other not? If a client doesn't receive `OK`, what does it know about its write?",
         },
         LabSheetText {
             claim: "Test this claim: a write that returned `OK` is never lost.",
@@ -90,13 +90,15 @@ ui_base::texts! {
         LabSheetText {
             claim: "验证这个说法：网络分区时，有 Leader 的一侧照常工作，另一侧只能等待。",
             procedure: "每次运行都会把 Leader 与另外两个成员隔离。随后 10 秒内，\
-                   两侧各有一个客户端每秒写入一个新 key，超时时间为 0.9 秒。然后网络恢复。",
+                   两侧各有一个客户端每秒写入一个新 key，超时时间为 0.9 秒。然后网络恢复，\
+                   TCP 会把滞留在链路上的消息送达。",
             labels: &[
                 "发给被隔离 Leader 的 10 次写入，有几次始终未提交？",
                 "发给另一侧的 10 次写入，有几次始终未提交？",
                 "返回了 OK 却丢失的写入",
             ],
-            question: "两侧为什么都有写入未能提交？客户端没有收到 `OK` 时，能确定写入的结果吗？",
+            question: "两侧的第一次写入都超时了，为什么一个最终仍被提交，另一个却没有？\
+                  客户端没有收到 `OK` 时，能确定写入的结果吗？",
         },
         LabSheetText {
             claim: "验证这个说法：返回 `OK` 的写入永远不会丢失。",
