@@ -209,6 +209,27 @@ fn narration_gives_the_reasons_of_the_engine() {
 }
 
 #[test]
+fn cuts_lose_messages_only_in_the_puzzles_about_the_raft_paper() {
+    let has_lossy_cuts = |name: &&str| {
+        let game = open(name, Variant::Original);
+        !game.session().world().config().cuts_stall
+    };
+    let mut lossy: Vec<_> = LEVELS
+        .iter()
+        .map(|level| level.name)
+        .filter(has_lossy_cuts)
+        .collect();
+    lossy.sort_unstable();
+    assert_eq!(lossy, ["figure-8", "vote-twice"]);
+    assert_eq!(
+        sentences(&play("never-was", "cut 1 2, write 2, heal 1 2"), 2)
+            .last()
+            .map(String::as_str),
+        Some("`put w1` is committed, although its client was never told.")
+    );
+}
+
+#[test]
 fn right_patch_marks_the_step_that_stops_the_attack() {
     for (name, expected) in [
         (

@@ -3,10 +3,14 @@
 //! The search deepens one move at a time. Positions that differ only in timing count as one, so it is
 //! evidence, not a proof.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use lesson::{Lesson, LessonError, puzzle::Move};
 use session::play::puzzle::{Game, Variant};
+use sim::Payload;
 use units::{Index, sentences};
 
 use super::{
@@ -136,6 +140,23 @@ fn fingerprint(game: &Game, goals: &[bool]) -> u64 {
                 .u64(raft.log().last_index().0)
                 .flag(node.epoch() > 1);
         }
+    }
+    // These take effect when their link is healed. Repeats, such as heartbeats, count once.
+    let stalled: BTreeSet<_> = session
+        .world()
+        .stalled_packets()
+        .filter_map(|packet| match &packet.payload {
+            Payload::Raft(messages) => Some((packet, messages)),
+            Payload::Lease(_) => None,
+        })
+        .flat_map(|(packet, messages)| {
+            messages
+                .iter()
+                .map(|(message, _)| (packet.from, packet.to, message.term.0, message.name()))
+        })
+        .collect();
+    for (from, to, term, kind) in stalled {
+        hash.len(from).len(to).u64(term).bytes(kind.as_bytes());
     }
     // A repair is offered only while its fault is in effect, so these flags identify the active faults.
     for flag in game
