@@ -272,14 +272,25 @@ fn repeated_lesson_command_must_be_run_twice() {
     }
 }
 
+/// Whether one of the lesson's tasks has an `another way`, or a `wrong way`. The tests in `tasks` play them.
+fn has_task_attempt(lesson: &Lesson, should_pass: bool) -> bool {
+    let tasks = lesson.steps.iter().flat_map(|step| &step.task);
+    tasks
+        .flat_map(|task| &task.attempts)
+        .any(|attempt| attempt.should_pass == should_pass)
+}
+
 #[test]
 fn every_lesson_passes_with_its_alternative_solution() {
     assert_every_lesson_passes(|lesson| {
-        assert!(
-            !lesson.another_way.is_empty(),
-            "{} has no other way",
-            lesson.name
-        );
+        if lesson.another_way.is_empty() {
+            assert!(
+                has_task_attempt(lesson, true),
+                "{} has no other way",
+                lesson.name
+            );
+            return Ok(());
+        }
         validator::check_alternative_solution(lesson).map(drop)
     });
 }
@@ -302,7 +313,7 @@ fn no_lesson_passes_with_its_wrong_solution() {
     for lesson in sample(&all_lessons()) {
         // The article lesson only demonstrates, so it has no wrong solution.
         assert_eq!(
-            lesson.wrong_way.is_empty(),
+            lesson.wrong_way.is_empty() && !has_task_attempt(lesson, false),
             lesson.name == "article",
             "{}",
             lesson.name
