@@ -19,7 +19,6 @@ function listFiles(directory, extension) {
 const COPIES = {
   lessons: [
     `${LESSONS}/course/shop.db.gz`,
-    ...listFiles(`${LESSONS}/editions`, ".story"),
     // Like the lessons, this table is fetched on demand.
     "src/web/ui-terminal/src/terminal/completions-zh.txt",
   ],

@@ -54,7 +54,7 @@ export const SCREENS = {
   "puzzle-program": { url: "?puzzle=last-ticket" },
   challenge: { url: "?task=replace-17" },
   "lab-sheet": { url: "?sheet=leader" },
-  homework: { url: "?homework=quorum" },
+  homework: { url: "?homework=core-elections" },
   submissions: { url: "?submissions" },
   "my-work": { url: "?work" },
   report: { url: PLAYGROUND, steps: ["click [popovertarget=menu]", "click [popovertarget=report]"] },

@@ -17,9 +17,9 @@ export const BUDGETS = { start: 720, playground: 720, lesson: 820, puzzle: 660, 
 const CORE_LESSONS = ["keys", "revisions", "leases", "watches", "transactions", "locks", "elections", "partitions"].map(
   (name) => `core-${name}`,
 );
-const LINKED_LESSONS = ["basics", "revisions", "txn", "leases", "watch", "quorum", "election", "partition"];
+const LINKED_LESSONS = ["leases", "watch", "election", "partition"];
 /** These start on the lesson starter, and then wait for the common module. */
-const COMMON_LESSONS = ["core-go", "core-redis", "use-cases", "discovery", "config", "lock", "leader", "queue"];
+const COMMON_LESSONS = ["core-go", "core-redis", "use-cases", "discovery", "lock", "leader", "queue"];
 export const LESSONS = [...CORE_LESSONS, ...LINKED_LESSONS, ...COMMON_LESSONS];
 /** The empty name is the map of the levels. */
 export const PUZZLES = ["", "one-more-revision"];

@@ -12,7 +12,10 @@ use super::{
     text,
 };
 use gradebook::{AnswerKey, Entry, GradeBook, Status, Verdict};
-use lesson::{FILES, base_lesson_name};
+use lesson::{
+    FILES,
+    stored::{GRADING_KEYS, GRADING_KEYS_FILE},
+};
 use session::{
     homework::{Homework, is_homework},
     sheet::{Attempt, Experiment, Submission, median},
@@ -88,6 +91,9 @@ pub(super) fn run(args: &Args) -> ExitCode {
     if args.grades {
         let book = GradeBook::new(counted.iter().map(|(_, entry)| entry.clone()).collect());
         for (path, entry) in &counted {
+            if let Some(warning) = entry.warning() {
+                errln!("{path}: {warning}");
+            }
             if let Some(warning) = book.name_warning(entry) {
                 errln!("{path}: {warning}");
             }
@@ -160,6 +166,9 @@ impl Verified {
         if let Some(release) = entry.as_ref().and_then(|entry| entry.recorded_by.as_ref()) {
             line += &format!(" (not re-checked: recorded by release {release})");
         }
+        if let Some(warning) = entry.as_ref().and_then(Entry::warning) {
+            line += &format!(" ({warning})");
+        }
         Self { line, entry }
     }
 }
@@ -201,8 +210,9 @@ fn verify_homework(
 ) -> Result<Verified> {
     let homework = Homework::parse(text)?;
     let name = homework.lesson.as_deref().unwrap_or("custom");
-    let file = format!("{}.story", base_lesson_name(name));
-    let built_in = FILES.iter().find(|(candidate, _)| *candidate == file);
+    let file = homework.lesson_file().unwrap_or_default();
+    let mut published = FILES.iter().chain(&[(GRADING_KEYS_FILE, GRADING_KEYS)]);
+    let built_in = published.find(|(candidate, _)| *candidate == file);
     let grade = homework.grade(built_in.map_or("", |(_, text)| text), Some(&unpacked()?))?;
     let verdict = Verdict::of_homework(&homework, Ok(grade), keys);
     let Entry { steps, answers, .. } = verdict.entry().context(

@@ -21,7 +21,7 @@ async function lesson() {
   const { page } = user;
   await user.exec("etcdctl put my/own 1; etcdctl lease grant 600; sim kill infra3");
   await savedToDatabase(page, "my/own");
-  await page.goto(`${server.url}?lang=en&lesson=quorum`);
+  await page.goto(`${server.url}?lang=en&lesson=core-elections`);
   await user.finishStep();
   await user.exec("echo mine > note");
   const shown = { hash: await api(page).hash(), fragment: new URL(await api(page).link()).hash };
@@ -72,8 +72,8 @@ async function tabs() {
   await work(first, "started-over", { first: "etcdctl put old 1; etcdctl del old" });
   await first.button("Start over").click();
   await work(first, "behind-lessons", { first: "etcdctl put count 1; etcdctl put count 2" });
-  await startLesson(first, "quorum", "parked-lesson");
-  await startLesson(first, "basics", "shown-lesson");
+  await startLesson(first, "core-elections", "parked-lesson");
+  await startLesson(first, "core-keys", "shown-lesson");
 
   const linked = await newTab();
   await work(linked, "behind-link");
@@ -92,7 +92,7 @@ async function tabs() {
   await work(closed[2], "closed-behind-link");
   await continueLink(closed[2], "closed-link");
   await work(closed[3], "closed-behind-lesson");
-  await startLesson(closed[3], "basics", "closed-lesson");
+  await startLesson(closed[3], "core-keys", "closed-lesson");
 
   const [left, crashed] = [await newTab(), await newTab()];
   await work(left, "left-the-page");

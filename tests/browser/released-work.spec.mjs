@@ -27,14 +27,24 @@ function parseCsv(text) {
   return body.map((row) => Object.fromEntries(row.map((cell, at) => [headings[at], cell]).filter(([, cell]) => cell)));
 }
 
+/** Removes what says how a result was checked. An earlier release's lab sheet is not run again. */
+const withoutChecks = (row) =>
+  Object.fromEntries(
+    Object.entries(row).filter(
+      ([heading, cell]) => !/^Rerun |^Measured again|not re-checked/.test(heading) && cell !== "matches",
+    ),
+  );
+
 async function expectGradeBook(page, release) {
   await page.goto("?lang=en&submissions");
   const details = parseCsv(release.read("details.csv"));
   await expect(page.locator(".class-summary")).toContainText(`${details.length} of ${details.length} checked`);
   if (release.has("grades.csv"))
-    expect(parseCsv(await download({ page }, "Save grades as CSV"))).toEqual(parseCsv(release.read("grades.csv")));
+    expect(parseCsv(await download({ page }, "Save grades as CSV")).map(withoutChecks)).toEqual(
+      parseCsv(release.read("grades.csv")),
+    );
   const rows = parseCsv(await download({ page }, "Save every file's details"));
-  expect(rows).toEqual(expect.arrayContaining(details.map((row) => expect.objectContaining(row))));
+  expect(rows).toEqual(expect.arrayContaining(details.map((row) => expect.objectContaining(withoutChecks(row)))));
 }
 
 /** Release 474a7b4b did not store its table, and worded it differently. */
@@ -68,7 +78,7 @@ async function expectTeachersWork(page, release) {
     await expectLecture(page, release);
   }
   await page.goto("?lang=en&mode=lessons");
-  await expect(page.getByTestId("lesson-quorum")).toContainText("1 of 4");
+  await expect(page.getByTestId("lesson-core-elections")).toContainText("1 of 4");
   await expectGradeBook(page, release);
 }
 
@@ -86,7 +96,9 @@ async function expectStudentsWork(page, files, student) {
   }
   await page.goto(`?lang=en&mode=learn&homework=${/^lesson (.*)/m.exec(homework)[1]}`);
   await page.locator("[data-act=hand-in]").click();
-  const handedIn = await download({ page }, "Save file");
+  await page.getByRole("link", { name: "Save file" }).waitFor();
+  const retired = page.getByRole("button", { name: "Save the earlier lesson’s file" });
+  const handedIn = await ((await retired.count()) ? downloadBy(page, retired) : download({ page }, "Save file"));
   expect(studentsLines(handedIn)).toEqual(studentsLines(homework));
   return handedIn;
 }
@@ -148,17 +160,19 @@ const CHECKS = {
     await page.getByLabel("Open files…").setInputFiles(uploads);
     await expect(page.locator(".class-summary")).toContainText(`${uploads.length} of ${uploads.length} checked`);
     const rows = parseCsv(await download({ page }, "Save every file's details"));
+    // That release kept no session with the answers, and the steps of this lesson earn no points.
+    const isRetired = /^lesson basics$/m.test(files["Cy.homework"]);
     const scores = (prefix) =>
       rows
         .filter((row) => row["File or link"].startsWith(prefix))
-        .map((row) => [row.Name, row["Steps done"], row["Correct answers"]]);
-    expect(scores("now").flat().filter(Boolean)).toHaveLength(3 * Object.keys(handedIn).length);
+        .map((row) => [row.Name, row["Correct answers"], ...(isRetired ? [] : [row["Steps done"]])]);
+    expect(scores("now").flat().filter(Boolean)).toHaveLength((isRetired ? 2 : 3) * Object.keys(handedIn).length);
     expect(scores("now")).toEqual(scores("then"));
   },
   async "progress.txt"(page, release) {
     await page.goto("?lang=en&mode=lessons");
     await page.getByLabel("Open a file…").setInputFiles(release.upload("progress.txt"));
-    await expect(page.getByTestId("lesson-quorum")).toContainText("1 of 4");
+    await expect(page.getByTestId("lesson-core-elections")).toContainText("1 of 4");
     expect(await download({ page }, "Save progress")).toBe(release.read("progress.txt"));
   },
   async "lecture.link"(page, release) {

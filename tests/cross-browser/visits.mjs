@@ -73,7 +73,7 @@ async function course(page, base) {
 }
 
 async function lesson(page, base) {
-  await enter(page, `${base}?mode=workbench&lang=en&lesson=quorum`);
+  await enter(page, `${base}?mode=workbench&lang=en&lesson=core-elections`);
   await walk(page, 2);
 }
 

@@ -16,8 +16,6 @@ use proof::validator;
 use serde_json::Value;
 use session::{Navigation, Seek, Session, link, script::Script, stored};
 
-use crate::tier::by_tier;
-
 fn file_names(directory: impl AsRef<Path>) -> BTreeSet<String> {
     let entries = fs::read_dir(directory).expect("the directory exists");
     let names = entries.flatten().map(|entry| entry.file_name());
@@ -211,20 +209,27 @@ fn lessons_in_released_links_can_be_finished() {
     }
 }
 
-fn csv_cells(file: &[u8]) -> Vec<csv::StringRecord> {
+/// Leaves out the columns that only say that a result was not checked again.
+fn csv_cells(file: &[u8]) -> Vec<Vec<String>> {
     let reader = csv::ReaderBuilder::new()
         .has_headers(false)
         .from_reader(file);
-    let rows: Result<_, _> = reader.into_records().collect();
-    rows.expect("the file is CSV")
+    let rows: Result<Vec<_>, _> = reader.into_records().collect();
+    let rows = rows.expect("the file is CSV");
+    let cells = |row: &csv::StringRecord| {
+        let kept = row
+            .iter()
+            .zip(&rows[0])
+            .filter(|(_, heading)| !heading.contains("not re-checked"));
+        kept.map(|(cell, _)| cell.to_owned()).collect()
+    };
+    rows.iter().map(cells).collect()
 }
 
 /// Not every release could save `grades.csv`. For the others, this checks that every file counts.
-/// Rerunning the experiments is slow, so the default tier takes one release.
 #[test]
 fn released_homework_and_sheets_get_the_same_grades() {
-    let releases = saved("details.csv").into_iter().rev();
-    for details in releases.take(by_tier(1, usize::MAX)) {
+    for details in saved("details.csv") {
         let mut command = Command::new(env!("CARGO_BIN_EXE_etcdscope"));
         command.args(["sheet", "--grades"]).args(details.parent());
         let output = command.output().expect("the binary starts");

@@ -72,7 +72,7 @@ for (const [file, stages] of [
   ["src/web/ui-store/src/i18n/store.rs", ["compile", ...APP]],
   ["Cargo.lock", ["compile", ...APP]],
   ["src/cli/mod.rs", ["compile"]],
-  ["src/app/lesson/src/course/basics.story", ["compile", "tools", "site", ...APP]],
+  ["src/app/lesson/src/course/core-keys.story", ["compile", "tools", "site", ...APP]],
   ["src/web/ui/src/boot.js", ["scripts", ...PLAYED]],
   ["style/log.css", ["styles", ...PLAYED]],
   ["style/tokens.css", ["scripts", "styles", ...PLAYED]],

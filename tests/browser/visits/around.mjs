@@ -70,7 +70,7 @@ async function offline(browser) {
   await apiReady(page);
   await page.evaluate(() => navigator.serviceWorker.ready);
   await put(page);
-  await page.goto(`${server.url}lessons/quorum.en.html`);
+  await page.goto(`${server.url}lessons/core-elections.en.html`);
   const heading = await page.locator("h1").innerText();
   server.close();
   await context.setOffline(true);
@@ -79,7 +79,7 @@ async function offline(browser) {
   // What was done comes back at once, and needs all of the program.
   await page.goto(server.url);
   await apiReady(page);
-  await page.goto(`${server.url}?lesson=quorum&lang=en`);
+  await page.goto(`${server.url}?lesson=core-elections&lang=en`);
   await apiReady(page);
   assert.equal((await put(page)).stdout, "OK\n");
   await page.getByTestId("step-1").waitFor();

@@ -47,7 +47,7 @@ async function continues(browser, base) {
   const student = await Student.open(browser, base);
   await student.enter("etcdctl put mine 1", "OK");
   await student.tab("Lessons").click();
-  await student.start("txn");
+  await student.start("core-transactions");
   await student.finishStep();
   await student.tab("Playground").click();
   await student.enter("etcdctl get mine --print-value-only; echo kept", "kept");
@@ -63,7 +63,7 @@ async function continues(browser, base) {
       localStorage.setItem("etcdscope.last-lesson", last);
     }, saved);
   const later = await Student.open(browser, base, { query: "&mode=lessons", prepare });
-  assert.match(await later.byTestId("next-lesson").innerText(), /compare and swap/);
+  assert.match(await later.byTestId("next-lesson").innerText(), /two clients write at once/);
   assert.match(await later.byTestId("continue").innerText(), /Continue at step 2 of 3/);
   await later.byTestId("continue").click();
   await later.atStep(2);

@@ -16,7 +16,7 @@ const shown = (visitor) => visitor.page.locator(".player li[aria-current]");
 const run = (visitor) => visitor.finishStep();
 
 const asked = (lang, words) => async (browser, base) => {
-  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, query: "&lesson=reads" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, query: "&lesson=core-revisions&goto=2" });
   const question = visitor.page.getByRole("group", { name: words.question });
   await question.getByRole("radio", { name: words.wrong }).check();
   assert.equal(await question.getByRole("status").innerText(), words.now);
@@ -101,30 +101,30 @@ async function dropped(browser, base) {
 }
 
 async function kept(browser, base) {
-  const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=txn" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=core-transactions" });
   await run(visitor);
   await visitor.byTestId("story").getByRole("button", { name: "All lessons", exact: true }).click();
-  const row = visitor.byTestId("lesson-txn");
-  assert.match(await row.innerText(), /1 of 3/);
+  const row = visitor.byTestId("lesson-core-transactions");
+  assert.match(await row.innerText(), /1 of 4/);
   const download = visitor.page.waitForEvent("download");
   await visitor.page.getByRole("link", { name: "Save progress" }).click();
   const saved = readFileSync(await (await download).path());
-  assert.match(saved.toString(), /^etcdscope-lessons\ntxn=1\n$/);
+  assert.match(saved.toString(), /^etcdscope-lessons\ncore-transactions=1\n$/);
   await visitor.leave();
 
   const other = await Visitor.open(browser, base, { mode: "workbench" });
   await other.openLessons();
-  assert.equal(await other.byTestId("lesson-txn").locator(".goal__mark").getAttribute("class"), "goal__mark");
+  assert.equal(await other.byTestId("lesson-core-transactions").locator(".goal__mark").getAttribute("class"), "goal__mark");
   await other.page.getByLabel("Open a file…")
     .setInputFiles({ name: "saved.txt", mimeType: "text/plain", buffer: saved });
   await other.until(
-    async () => /1 of 3/.test(await other.byTestId("lesson-txn").innerText()),
+    async () => /1 of 4/.test(await other.byTestId("lesson-core-transactions").innerText()),
     "what was done elsewhere is not there",
   );
   await other.page.reload();
   await other.settled();
   await other.openLessons();
-  assert.match(await other.byTestId("lesson-txn").innerText(), /1 of 3/);
+  assert.match(await other.byTestId("lesson-core-transactions").innerText(), /1 of 4/);
   await other.leave();
 }
 
@@ -132,7 +132,7 @@ async function telephone(browser, base) {
   const viewport = { width: 390, height: 844 };
   const visitor = await Visitor.open(browser, base, { mode: "workbench", lang: "zh", viewport });
   await visitor.openLessons();
-  await visitor.byTestId("lesson-quorum").click();
+  await visitor.byTestId("lesson-core-elections").click();
   await visitor.byTestId("step-1").waitFor();
   const box = (locator) => locator.boundingBox();
   const [step, prompt] = [await box(shown(visitor)), await box(visitor.byTestId("terminal"))];
@@ -159,12 +159,13 @@ async function shownToOne(browser, base) {
 
 /** The acknowledged write is gone on one side, and the page says so. */
 async function redis(browser, base) {
-  const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=redis" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=core-redis" });
   const sides = visitor.byTestId("sides");
-  for (let step = 1; step <= 5; step += 1) {
+  for (let step = 1; step <= 3; step += 1) {
     await visitor.byTestId(`step-${step}`).getByRole("button").first().click();
     await run(visitor);
   }
+  await visitor.exec("sim heal; sleep 15");
   const row = (side) => sides.getByTestId(`side-${side}`).getByRole("row", { name: "price" });
   assert.match(await row("Redis").innerText(), /11\s+lost/);
   assert.equal(await row("etcd").getAttribute("data-lost"), "false");
@@ -173,7 +174,7 @@ async function redis(browser, base) {
 
 /** A text that does not come is told of, asked for once, and comes when it is asked for again. */
 async function absent(browser, base) {
-  const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=txn" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=core-transactions" });
   await run(visitor);
   let asked = 0;
   await visitor.page.route("**/lessons/*.story", (route) => {
@@ -189,7 +190,7 @@ async function absent(browser, base) {
   assert.equal(asked, before, "it is asked for again and again");
   await visitor.page.unroute("**/lessons/*.story");
   await visitor.page.locator(".header nav a").nth(2).click();
-  await visitor.byTestId("lesson-txn").click();
+  await visitor.byTestId("lesson-core-transactions").click();
   await visitor.byTestId("step-1").waitFor();
   assert.equal(await alert.count(), 0);
   expectError(/\.story/);
@@ -228,12 +229,12 @@ async function database(browser, base) {
 
 export const visits = [
   ["course: a question, and what the cluster says, in English", asked("en", {
-    question: /What does infra3 return/, wrong: /^7/, now: "Now run this step to find out.",
-    differs: "Not quite.", right: /^8/, then: /two of the three members/,
+    question: /What does the read return/, wrong: /^The value green/, now: "Now run this step to find out.",
+    differs: "Not quite.", right: /^The value blue/, then: /as it was at revision 3/,
   })],
   ["course: a question, and what the cluster says, in Chinese", asked("zh", {
-    question: /infra3 会返回什么/, wrong: /^新值 7/, now: "现在运行这一步，看看结果。",
-    differs: "不对。", right: /^旧值 8/, then: /三个成员中有两个/,
+    question: /会读到什么/, wrong: /^读到 green/, now: "现在运行这一步，看看结果。",
+    differs: "不对。", right: /^读到 blue/, then: /revision 3/,
   }), { full: true }],
   ["course: a lesson of one's own travels with its link", own, { full: true }],
   ["course: files as Windows saves them are dropped", dropped, { full: true }],

@@ -1,4 +1,4 @@
-// Sessions and homework that began with an earlier edition of a lesson keep that edition.
+// Sessions and homework that began with an earlier edition of a lesson continue in today's lesson.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -12,8 +12,7 @@ const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "
 const releasedHomework = (lesson) => read(`data/homework/2926b7da/${lesson}.homework`);
 const scriptOf = (homework) => [...homework.matchAll(/^\| ?(.*\n)/gm)].map(([, line]) => line).join("");
 
-/** The queue lesson has three steps in its first edition. */
-const RELEASED_STEPS = 3;
+/** The queue lesson had three steps in its first edition. */
 const CURRENT_STEPS = read("../src/app/lesson/src/course/queue.story").match(/^step$/gm).length;
 
 function hasSteps(user, count) {
@@ -24,10 +23,8 @@ function hasSteps(user, count) {
 async function savedSession(browser, base) {
   const link = deflateRawSync(scriptOf(releasedHomework("queue"))).toString("base64url");
   const user = await Student.open(browser, base, { query: `&mode=lessons#v1,${link}` });
-  await hasSteps(user, RELEASED_STEPS);
-  await user.button("Start the new edition").click();
   await hasSteps(user, CURRENT_STEPS);
-  assert.equal(await user.byTestId("edition-notice").count(), 0);
+  await user.page.locator("[data-testid=step-1][data-state=done]").waitFor();
   await user.leave();
 }
 
@@ -37,7 +34,7 @@ async function finishedEarlierEdition(browser, base) {
   const script = scriptOf(read("data/homework/c4f3c87b/core-watches.homework")).replaceAll(/^#.*\n/gm, "");
   const link = deflateRawSync(script).toString("base64url");
   const user = await Student.open(browser, base, { query: `&mode=lessons#v1,${link}` });
-  await hasSteps(user, 4);
+  await hasSteps(user, 5);
   const saved = () => user.page.evaluate(() => localStorage.getItem("etcdscope.lessons"));
   await user.until(async () => /core-watches/.test(await saved()), "the progress is not saved");
   assert.match(await saved(), /^core-watches@2=5$/m);
@@ -62,10 +59,9 @@ async function handIn(browser, base, { name, storedAnswers, steps }) {
 }
 
 async function mixedClass(browser, base) {
-  const begun = await handIn(browser, base, { name: "Bo", storedAnswers: "1 1:0:1", steps: RELEASED_STEPS });
+  const begun = await handIn(browser, base, { name: "Bo", storedAnswers: "1 1:0:1", steps: CURRENT_STEPS });
   const fresh = await handIn(browser, base, { name: "Cy", steps: CURRENT_STEPS });
-  assert.match(begun, /^edition 1$[^]*^answer 2 1$/m);
-  assert.match(fresh, /^edition [2-9]$/m);
+  assert.match(begun, /^answer 2 1$/m);
 
   const teacher = await Student.open(browser, base, { query: "&submissions" });
   const toFile = (text, index) => ({ name: `${index}.homework`, mimeType: "text/plain", buffer: Buffer.from(text) });
@@ -80,7 +76,7 @@ async function mixedClass(browser, base) {
       .evaluateAll((all) => all.map(({ cells }) => `${cells[0].textContent} ${cells[cells.length - 4].textContent}`));
     tables.push(rows);
   }
-  assert.deepEqual(tables.flat().sort(), ["Ada 2/3", "Bo 1/3", `Cy 1/${CURRENT_STEPS}`]);
+  assert.deepEqual(tables.flat().sort(), ["Ada 2/3", `Bo 1/${CURRENT_STEPS}`, `Cy 1/${CURRENT_STEPS}`]);
   await teacher.leave();
 }
 
@@ -111,7 +107,7 @@ async function ddMatchesNativeBuild(browser, base) {
 }
 
 export const visits = [
-  ["editions: a saved session keeps its edition, and offers the new one", savedSession],
+  ["editions: a saved session continues in today's lesson", savedSession],
   ["editions: finishing an edition with fewer steps completes the lesson", finishedEarlierEdition],
   ["editions: homework of two editions is graded separately", mixedClass, { full: true }],
   ["editions: homework that was begun in the first release still counts", begunInFirstRelease, { full: true }],

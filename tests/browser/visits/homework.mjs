@@ -267,9 +267,6 @@ async function editor(browser, base) {
   await author.chooseFromMenu("My work");
   await author.page.getByRole("button", { name: /^Mine/ }).click();
   await author.until(async () => (await field.inputValue()) === text, "the replaced draft is lost");
-  await field.fill(`${text}step\ntask\n`);
-  await author.button("Add “format 4”").click();
-  await author.until(async () => (await field.inputValue()).startsWith("format 4\ntitle Mine"), "no format line");
   await author.leave();
 }
 

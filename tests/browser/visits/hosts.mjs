@@ -49,7 +49,7 @@ const octets = (path) =>
 async function wasm(browser) {
   const server = await host({ "/": distPath() }, octets);
   await walk(browser, server, async (page) => {
-    await page.goto(`${server.url}?lesson=quorum&lang=en`);
+    await page.goto(`${server.url}?lesson=core-elections&lang=en`);
     await apiReady(page);
     await page.getByTestId("step-1").waitFor();
     assert.equal((await put(page)).stdout, "OK\n");

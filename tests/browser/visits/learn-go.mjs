@@ -38,7 +38,7 @@ async function pastedSnippets(browser, base) {
 }
 
 async function waysIn(browser, base) {
-  const student = await Student.open(browser, base, { query: "&lesson=basics" });
+  const student = await Student.open(browser, base, { query: "&lesson=core-keys" });
   await student.atStep(1);
   await student.page.evaluate((text) => {
     const clipboardData = new DataTransfer();
@@ -80,7 +80,7 @@ async function editedLesson(browser, base) {
 }
 
 async function badgeOnPhone(browser, base) {
-  const student = await Student.open(browser, base, { query: "&lesson=go-connect", viewport: PHONE });
+  const student = await Student.open(browser, base, { query: "&lesson=core-go", viewport: PHONE });
   await student.finishStep();
   await student.page.locator(".code-effect").getByText("created revision 2").waitFor();
   assert.ok(await student.byTestId("program-code").evaluate((code) => code.scrollWidth <= code.clientWidth));

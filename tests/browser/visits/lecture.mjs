@@ -201,7 +201,7 @@ async function longLecture(browser, base) {
   const slides = Array.from({ length: 40 }, (_, n) => `${n}\n${Array.from({ length: 1997 }, character).join("")}`);
   await page.evaluate(
     (parts) => {
-      const key = Object.keys(localStorage).find((key) => localStorage[key].startsWith("1_text.2.Week"));
+      const key = Object.keys(localStorage).find((key) => localStorage[key].includes("_text.2.Week"));
       localStorage[key] = localStorage[key].replace(/_end$/, `${parts}_end`);
     },
     slides.map((text) => `_text.1.${text}`).join(""),

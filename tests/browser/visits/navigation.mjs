@@ -19,10 +19,10 @@ async function backAndForward(browser, base) {
   await user.enter("etcdctl put my/own 1", "OK");
   await user.tab("Lessons").click();
   await page.waitForURL(/mode=lessons/);
-  await user.start("quorum");
+  await user.start("core-elections");
   await user.finishStep();
   await user.mainButton().click();
-  await page.waitForURL(/lesson=quorum&goto=2/);
+  await page.waitForURL(/lesson=core-elections&goto=2/);
   assert.match(await page.title(), /\(2\/4\) · etcdscope$/);
   await user.exec("etcdctl put my/lesson 1");
 
@@ -81,8 +81,8 @@ async function backToSharedSession(browser, base) {
   await user.health("revision", /r2$/);
   await user.exec("etcdctl put my/addition 1");
   await user.openLessons();
-  await user.byTestId("lesson-quorum").click();
-  await user.page.waitForURL(/lesson=quorum&goto=1$/);
+  await user.byTestId("lesson-core-elections").click();
+  await user.page.waitForURL(/lesson=core-elections&goto=1$/);
   await user.page.goBack();
   await user.byTestId("catalog").waitFor();
   assert.equal(await keys(user), "my/addition");
@@ -164,20 +164,20 @@ async function fullStorage(browser, base) {
   await user.leave();
 }
 
-async function mergedLesson(browser, base) {
+async function retiredLesson(browser, base) {
   const user = await Student.open(browser, base, { query: "&lesson=reads" });
-  await user.finishStep();
-  await user.byTestId("merged-notice").getByRole("button").click({ timeout: 15_000 });
   await user.page.waitForURL(/lesson=partition/);
-  await user.tab("Lessons").click();
+  await user.atStep(1);
+  await user.page.goto(new URL("lessons/reads.zh.html", base).href, { waitUntil: "commit" });
+  await user.page.waitForURL(/lessons\/partition\.zh\.html$/);
+  await user.page.goto(`${base}?lang=en&mode=lessons`);
   await user.byTestId("lesson-partition").waitFor();
-  assert.equal(await user.page.locator(".catalog__tracks").getByTestId("lesson-reads").count(), 0);
-  assert.ok(await user.page.locator(".catalog__merged").getByTestId("lesson-reads").isVisible());
+  assert.equal(await user.byTestId("lesson-reads").count(), 0);
   await user.leave();
 }
 
 async function workbenchLessonLandmarks(browser, base) {
-  const user = await Student.open(browser, base, { query: "&mode=workbench&lesson=quorum&goto=2" });
+  const user = await Student.open(browser, base, { query: "&mode=workbench&lesson=core-elections&goto=2" });
   await user.atStep(2);
   assert.deepEqual(await violations(user.page, undefined, ["region"]), []);
   await user.leave();
@@ -188,7 +188,7 @@ export const visits = [
   ["navigation: a newly opened run link wins over the restored session, once", runOverRestoredSession],
   ["navigation: a run link does not run again after a reload on a slow device", runLinkOnSlowDevice],
   ["navigation: with full web storage, a reload keeps the session and stays in Learn", fullStorage, { full: true }],
-  ["navigation: a merged lesson still plays, and leads to its successor", mergedLesson],
+  ["navigation: the link and the article of a retired lesson lead to its successor", retiredLesson],
   ["navigation: a lesson in the Workbench has landmarks and matching labels", workbenchLessonLandmarks, { full: true }],
   ["navigation: Back, Forward and reload return to each page's session", backAndForward],
   ["navigation: lessons are links, and have a link and an article", links],

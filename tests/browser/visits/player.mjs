@@ -54,14 +54,14 @@ async function waits(browser, base) {
 }
 
 async function goSwitch(browser, base) {
-  const student = await Student.open(browser, base, { query: "&lesson=basics" });
+  const student = await Student.open(browser, base, { query: "&lesson=leases" });
   const commands = student.page.getByRole("list", { name: "Commands" });
   assert.match(await commands.innerText(), /etcdctl\s+put/);
   await student.button("Compare with Go").click();
   const comparison = student.page.getByRole("figure", { name: "The same in Go, for comparison only" });
-  await comparison.getByText("cli.Put(").waitFor();
+  await comparison.getByText("cli.Put(").first().waitFor();
   assert.match(await commands.innerText(), /etcdctl\s+put/, "the command that Run runs stays in view");
-  await student.page.goto(`${base}?lang=en&lesson=revisions`);
+  await student.page.goto(`${base}?lang=en&lesson=watch`);
   await comparison.getByText("cli.Put(").first().waitFor();
   await student.leave();
 }
@@ -75,7 +75,7 @@ async function keyboard(browser, base) {
         return attachShadow.call(this, { mode: "open" });
       };
     });
-  const student = await Student.open(browser, base, { query: "&lesson=basics", prepare });
+  const student = await Student.open(browser, base, { query: "&lesson=core-keys", prepare });
   await student.mainButton().focus();
   for (const step of [1, 2]) {
     await student.atStep(step);
@@ -84,7 +84,7 @@ async function keyboard(browser, base) {
       await student.page.keyboard.press("Enter");
     }
   }
-  await student.page.locator("[aria-live=polite]").getByText("Change a value").first().waitFor({ state: "attached" });
+  await student.page.locator("[aria-live=polite]").getByText("Many keys at once").first().waitFor({ state: "attached" });
   await student.leave();
 }
 
@@ -144,7 +144,7 @@ async function challenge(browser, base) {
 const keepsHighlight =
   ({ hasScrollEvents }) =>
   async (browser, base) => {
-    const student = await Student.open(browser, base, { query: "&lesson=quorum&step=4", viewport: PHONE, lang: "zh" });
+    const student = await Student.open(browser, base, { query: "&lesson=core-transactions&step=3", viewport: PHONE, lang: "zh" });
     const { page } = student;
     if (!hasScrollEvents)
       await page.evaluate(() => addEventListener("scroll", (event) => event.stopPropagation(), true));

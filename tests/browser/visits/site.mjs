@@ -17,7 +17,8 @@ const listPages = (...sections) =>
   sections.flatMap((section) =>
     readdirSync(distPath(section))
       .filter((file) => file.endsWith(".html"))
-      .map((file) => `${section}/${file}`),
+      .map((file) => `${section}/${file}`)
+      .filter((path) => !read(path).includes('http-equiv="refresh"')),
   );
 const ARTICLES = ["lessons", "errors", "paper"];
 const read = (path) => readFileSync(distPath(path));

@@ -39,7 +39,7 @@ async function completions(browser, base) {
 }
 
 async function everyField(browser, base) {
-  const student = await Student.open(browser, base, { ...TOUCH, query: "&lesson=go-connect" });
+  const student = await Student.open(browser, base, { ...TOUCH, query: "&lesson=core-go" });
   const check = async (field, panel) => {
     await openKeyboard(student, field, panel);
     await closeKeyboard(student);

@@ -14,7 +14,7 @@ const PHONE = { width: 390, height: 844 };
 const LONG_COMMAND =
   "etcdctl --command-timeout=9s get /a-b --prefix --keys-only --sort-by=KEY --order=DESCEND --rev=1 --limit=10";
 
-const QUERIES = { workbench: "&mode=workbench", lesson: "&lesson=basics", playground: "&mode=playground" };
+const QUERIES = { workbench: "&mode=workbench", lesson: "&lesson=core-keys", playground: "&mode=playground" };
 /** The playground's console has a divider instead of a button. */
 const WITH_TERMINAL = /** @type {const} */ ({ modes: ["workbench", "lesson"] });
 

@@ -12,7 +12,7 @@ const RECORDINGS = new URL("../../data/browser-storage/", import.meta.url);
 const opens = (file) => async (browser, base) => {
   const { hash, fragment, ...storage } = JSON.parse(readFileSync(new URL(file, RECORDINGS), "utf8"));
   const assertLesson = async (user) => {
-    await user.page.locator("[data-testid=step-1][data-state=done]").waitFor();
+    await user.byTestId("step-1").waitFor();
     assert.equal(await api(user.page).hash(), hash);
     assert.equal((await user.exec("cat note")).stdout, "mine\n");
   };
@@ -24,7 +24,7 @@ const opens = (file) => async (browser, base) => {
   const owner = await Visitor.open(browser, base, { mode: "workbench", prepare: (page) => fillStorage(page, storage) });
   await assertLesson(owner);
   await owner.button("All lessons").click();
-  assert.match(await owner.byTestId("lesson-quorum").textContent(), /1 of 4/);
+  assert.match(await owner.byTestId("lesson-core-elections").textContent(), /1 of 4/);
   await owner.openPlayground();
   assert.equal((await owner.exec("etcdctl get my/own")).stdout, "my/own\n1\n");
   await owner.leave();

@@ -102,7 +102,7 @@ async function openPageAfterUpdate(browser) {
   await page.locator("[data-rest=here]").waitFor();
   const parts = await page.locator("html").getAttribute("data-parts");
   const loadParts = () => page.evaluate(async () => {
-    const lesson = window.etcdscopeFetchPart("lessons/txn.story").then(({ ok }) => ok || Promise.reject());
+    const lesson = window.etcdscopeFetchPart("lessons/core-transactions.story").then(({ ok }) => ok || Promise.reject());
     const results = await Promise.allSettled([window.etcdscopeFetchEditor(), window.etcdscopeFetchGo(), lesson]);
     return results.map(({ status }) => status);
   });

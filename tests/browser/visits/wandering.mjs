@@ -25,11 +25,11 @@ async function openLesson(browser, base, lesson, step) {
 
 async function detours(browser, base) {
   const count = 2;
-  const student = await openLesson(browser, base, "basics", 5);
+  const student = await openLesson(browser, base, "core-revisions", 2);
   for (let detour = 0; detour < count; detour += 1) {
-    await student.page.locator("#command").fill("compaction 7");
+    await student.page.locator("#command").fill("compaction 5");
     await student.page.keyboard.press("Enter");
-    await student.byTestId("detour").getByText("Old revisions have been compacted, so step 5").waitFor();
+    await student.byTestId("detour").getByText("Old revisions have been compacted, so step 2").waitFor();
     await student.mainButton().click();
     await student.byTestId("detour").getByText("You are back").waitFor();
   }
@@ -40,7 +40,7 @@ async function detours(browser, base) {
 }
 
 async function endlessCommand(browser, base) {
-  const student = await openLesson(browser, base, "basics", 1);
+  const student = await openLesson(browser, base, "core-keys", 1);
   await student.finishStep();
   await student.enter("while true; do echo tick; sleep 1; done", /^tick$/);
   assert.ok(await student.page.locator("#step-then").isVisible());
@@ -233,7 +233,7 @@ export const visits = [
   ["wandering: the way back keeps each experiment as a branch", detours],
   ["wandering: an endless command can be stopped from the lesson", endlessCommand, { full: true }],
   ["wandering: the rewind slider marks events and dims what came later", rewindSlider],
-  wanderIn("lesson=basics", 1, 12),
+  wanderIn("lesson=core-keys", 1, 12),
   ...["mode=learn&stage=3", "mode=playground", "lesson=watch", "lesson=election", "lesson=leases"].map((query, index) =>
     wanderIn(query, index + 2, 30, { full: true }),
   ),

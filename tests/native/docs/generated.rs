@@ -43,7 +43,7 @@ fn the_lesson_list_is_current() {
             let heading = (language.strings().catalog().track)(track);
             text += &format!("\n### {heading}\n\n");
             let in_track = lessons.iter().filter(|lesson| lesson.track == track);
-            for lesson in in_track.filter(|lesson| lesson.is_listed()) {
+            for lesson in in_track {
                 text += &match language {
                     Language::En => format!("* `{}`: {}\n", lesson.name, lesson.title.en),
                     Language::Zh => format!("* `{}`：{}\n", lesson.name, lesson.title.zh),

@@ -152,18 +152,6 @@ fn lesson_shows_its_explanation_once_the_step_has_finished() {
 }
 
 #[test]
-fn showing_an_explanation_needs_lesson_format_8() {
-    let old = lesson::parse(
-        "lesson",
-        &lesson_text("core-leases").replace("format 8", "format 7"),
-    );
-    assert_eq!(
-        old.err().map(|error| error.wrong),
-        Some(lesson::LessonErrorKind::NeedsFormat(8))
-    );
-}
-
-#[test]
 fn task_offers_no_explanation() {
     for (step, is_offered) in [(2, true), (3, false)] {
         let user = User::open(Mode::Learn);

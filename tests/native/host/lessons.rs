@@ -70,11 +70,6 @@ fn step_that_only_asks_is_not_skipped_and_keeps_its_explanation_until_it_is_answ
     let text = format!("format 8\ntitle T\n{ask}{}{ask}{}{ask}", put("a"), put("b"));
     let lesson = lesson::parse("lesson", &text).expect("the lesson parses");
     assert_eq!(proof::validator::validate(&lesson).err(), None);
-    let old = lesson::parse("lesson", &text.replace("format 8", "format 7"));
-    assert_eq!(
-        old.err().map(|error| error.wrong),
-        Some(lesson::LessonErrorKind::NeedsFormat(8))
-    );
 
     let user = User::open(Mode::Learn);
     user.open_lesson(&text, 0);
@@ -131,10 +126,12 @@ fn skip_stands_out_in_its_place_once_a_task_needs_time() {
     }
 }
 
+const COLORS: &str = include_str!("../../data/colors.story");
+
 #[test]
 fn own_commands_can_reach_the_goal_and_renumber_later_steps() {
     let mut user = User::open(Mode::Learn);
-    let lesson = user.open_lesson(&lesson_text("basics"), 3);
+    let lesson = user.open_lesson(COLORS, 3);
     user.enter("put mine 1");
     assert_eq!(user.output_of("del col --prefix"), "1\n");
     let explanation = |user: &User| user.screen().first(r#"[id="step-then"]"#);
@@ -156,7 +153,7 @@ fn own_commands_can_reach_the_goal_and_renumber_later_steps() {
 #[test]
 fn each_return_to_the_script_keeps_the_detour_as_a_branch() {
     let mut user = User::open(Mode::Learn);
-    let lesson = user.open_lesson(&lesson_text("basics"), 4);
+    let lesson = user.open_lesson(COLORS, 4);
     let detours = by_tier(3, 200);
     for _ in 0..detours {
         user.enter("compaction 7");

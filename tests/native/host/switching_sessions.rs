@@ -86,7 +86,7 @@ fn tour_lesson_and_playground_coexist_without_a_notice() {
     assert_eq!(tour_stage(&user), "1");
     assert_eq!(notices(&user), "");
 
-    user.open_lesson(&lesson_text("quorum"), 0);
+    user.open_lesson(&lesson_text("core-elections"), 0);
     user.select_tab(Tab::Playground);
     assert_eq!(user.output_of("get mine"), "mine\n1\n");
     user.select_tab(Tab::Tour);
@@ -185,7 +185,7 @@ fn reload_returns_to_the_playground_after_many_lessons() {
     let mut user = User::in_playground();
     user.enter("put mine 1");
     for _ in 0..15 {
-        user.open_lesson(&lesson_text("quorum"), 0);
+        user.open_lesson(&lesson_text("core-elections"), 0);
     }
     user.reload();
     user.select_tab(Tab::Playground);

@@ -57,6 +57,7 @@ fn lesson_gets_a_warning_for_each_setting_without_effect() {
         starts.collect::<Vec<_>>(),
         [
             "Line 3: members=8",
+            "Line 3: a duratio",
             "Line 3: `token` h",
             "Line 3: `election"
         ]

@@ -1,4 +1,4 @@
-//! The conditions that lesson format 6 revised. Lessons of format 5 must grade as they did.
+//! The conditions on how something came about, and what they say when their evidence is gone.
 
 use lesson::parse;
 use session::{
@@ -10,9 +10,9 @@ use super::run;
 
 const MANY_REQUESTS: &str = "for i in $(seq 300); do etcdctl get a; done";
 
-fn lesson_text(format: u32, setup: &str, goal: &str) -> String {
+fn lesson_text(setup: &str, goal: &str) -> String {
     format!(
-        "format {format}\ntitle T\nworld redis=true\nstep\ntask\ntitle T\nsetup\n$ {setup}\n{goal}\nsolution\n$ true\n"
+        "title T\nworld redis=true\nstep\ntask\ntitle T\nsetup\n$ {setup}\n{goal}\nsolution\n$ true\n"
     )
 }
 
@@ -28,16 +28,10 @@ fn play_task(text: &str, commands: &[&str]) -> (Session, TaskStatus) {
     (session, status)
 }
 
-/// Returns whether `condition` holds after the commands, in formats 5 and 6.
-fn results(setup: &str, commands: &[&str], condition: &str) -> [bool; 2] {
-    [5, 6].map(|format| {
-        play_task(
-            &lesson_text(format, setup, &format!("expect {condition}")),
-            commands,
-        )
-        .1
-        .is_solved()
-    })
+/// Returns whether `condition` holds after the commands.
+fn holds(setup: &str, commands: &[&str], condition: &str) -> bool {
+    let text = lesson_text(setup, &format!("expect {condition}"));
+    play_task(&text, commands).1.is_solved()
 }
 
 fn txn(comparisons: &str, success: &str, failure: &str) -> String {
@@ -53,21 +47,21 @@ fn txn(comparisons: &str, success: &str, failure: &str) -> String {
 #[test]
 fn guard_must_also_fail_for_a_deleted_key() {
     for (comparisons, success, failure, expected) in [
-        (r#"create("lock") = "2""#, "put a 1", "", [true, true]),
-        (r#"create("lock") < "3""#, "put a 1", "", [true, false]),
+        (r#"create("lock") = "2""#, "put a 1", "", true),
+        (r#"create("lock") < "3""#, "put a 1", "", false),
         (
             "create(\"lock\") < \"3\"\nversion(\"lock\") > \"0\"",
             "put a 1",
             "",
-            [true, true],
+            true,
         ),
-        (r#"mod("lock") != "2""#, "", "put a 1", [true, true]),
-        (r#"mod("lock") > "2""#, "", "put a 1", [true, false]),
-        (r#"value("lock") != "me""#, "", "put a 1", [true, false]),
+        (r#"mod("lock") != "2""#, "", "put a 1", true),
+        (r#"mod("lock") > "2""#, "", "put a 1", false),
+        (r#"value("lock") != "me""#, "", "put a 1", false),
     ] {
         let write = txn(comparisons, success, failure);
         assert_eq!(
-            results(
+            holds(
                 "put lock me",
                 &[&write],
                 "guarded a by lock create mod value"
@@ -82,31 +76,24 @@ fn guard_must_also_fail_for_a_deleted_key() {
 fn puts_in_the_branch_that_ran_count() {
     let write = txn(r#"version("x") = "0""#, "put a 1", "put b 1");
     for (condition, expected) in [
-        ("committed a", [false, true]),
-        ("acknowledged a", [false, true]),
-        ("reached answer a = 1", [false, true]),
-        ("committed b", [false, false]),
-        ("reached answer b = 1", [false, false]),
+        ("committed a", true),
+        ("acknowledged a", true),
+        ("reached answer a = 1", true),
+        ("committed b", false),
+        ("reached answer b = 1", false),
     ] {
-        assert_eq!(
-            results("true", &[&write], condition),
-            expected,
-            "{condition}"
-        );
+        assert_eq!(holds("true", &[&write], condition), expected, "{condition}");
     }
     let late = [
         "sim freeze infra2; sim freeze infra3",
         &write,
         "sim thaw infra2; sleep 5",
     ];
-    assert_eq!(
-        results(
-            "true",
-            &late,
-            "committed a and not committed b and not acknowledged a"
-        ),
-        [false, true]
-    );
+    assert!(holds(
+        "true",
+        &late,
+        "committed a and not committed b and not acknowledged a"
+    ));
 }
 
 #[test]
@@ -116,10 +103,11 @@ fn forgotten_sees_what_a_forced_new_cluster_drops() {
         "etcdctl put kept 1; sleep 1; sim isolate infra3; etcdctl put lost 1",
         force,
     ];
-    assert_eq!(
-        results("true", &commands, "forgotten lost and not forgotten kept"),
-        [false, true]
-    );
+    assert!(holds(
+        "true",
+        &commands,
+        "forgotten lost and not forgotten kept"
+    ));
 }
 
 #[test]
@@ -131,22 +119,16 @@ fn history_conditions_ignore_the_setup() {
         ("put a 1", "not calm 5"),
         (election, "unrivaled infra2"),
     ] {
-        assert_eq!(results(setup, &[], condition), [true, false], "{condition}");
+        assert!(!holds(setup, &[], condition), "{condition}");
     }
 }
 
 #[test]
 fn failed_comparison_and_redis_write_outlast_the_lists_that_views_keep() {
     let failed = txn(r#"version("a") = "9""#, "", "");
-    assert_eq!(
-        results("true", &[&failed, MANY_REQUESTS], "unmet a"),
-        [false, true]
-    );
+    assert!(holds("true", &[&failed, MANY_REQUESTS], "unmet a"));
     let writes = "redis-cli SET a 1; for i in $(seq 20); do redis-cli SET k$i 1; done";
-    assert_eq!(
-        results("true", &[writes], "redis-accepted a = 1"),
-        [false, true]
-    );
+    assert!(holds("true", &[writes], "redis-accepted a = 1"));
 }
 
 #[test]
@@ -156,7 +138,7 @@ fn task_gives_a_verdict_after_many_requests() {
     let guarded = r#"etcdctl txn <<<$'value("a") = "1"\n\nput a 2\n\n'"#;
     for (write, feedback) in [("etcdctl put a 2", Some("Blind.")), (guarded, None)] {
         let (session, status) = play_task(
-            &lesson_text(6, "put a 1", goal),
+            &lesson_text("put a 1", goal),
             &[write, MANY_REQUESTS, many_writes],
         );
         assert_eq!(status.feedback.as_ref().map(|text| &text.en[..]), feedback);
@@ -170,15 +152,7 @@ fn task_gives_a_verdict_after_many_requests() {
 
 #[test]
 fn task_gives_no_verdict_once_its_evidence_is_discarded() {
-    let goal = "expect there a = 2\nkeep not blind a\nfeedback Blind.";
-    let commands = ["etcdctl put a 2", MANY_REQUESTS];
-    assert!(
-        play_task(&lesson_text(5, "put a 1", goal), &commands)
-            .1
-            .is_solved()
-    );
-
-    let text = lesson_text(6, "true", "expect not redis-lost a");
+    let text = lesson_text("true", "expect not redis-lost a");
     let (_, status) = play_task(
         &text,
         &["for i in a $(seq 100); do redis-cli SET $i 1; done"],

@@ -84,8 +84,7 @@ fn every_truncation_and_edit_is_detected() {
         ("answer 3 2", "answer 3 1"),
         ("answer 3 2\n", ""),
         ("price 20", "price 21"),
-        ("lesson partition", "lesson reads"),
-        ("\nedition ", "\nedition 1"),
+        ("lesson partition", "lesson watch"),
         ("\nrelease ", "\nrelease 1"),
         ("steps 110", "steps 111"),
     ] {
@@ -115,11 +114,11 @@ fn changed_session_is_rejected_even_with_a_new_checksum() {
         Err(ReplayError::Diverged)
     );
     let renamed = Homework {
-        lesson: Some("reads".to_owned()),
+        lesson: Some("watch".to_owned()),
         ..original
     };
     assert_eq!(
-        renamed.grade(lesson_text("reads"), None),
+        renamed.grade(lesson_text("watch"), None),
         Err(ReplayError::WrongLesson)
     );
 }
@@ -136,7 +135,7 @@ fn recorded_result_is_verified_by_its_own_release_and_taken_by_any_other() {
 
     // The other release has a lesson and a script that this one knows nothing about.
     "0.0.9".clone_into(&mut homework.recorded.as_mut().expect("a result").release);
-    (homework.lesson, homework.edition) = (Some("gone".to_owned()), 99);
+    homework.lesson = Some("gone".to_owned());
     homework.scripts = vec!["etcdscope 99\n".to_owned()];
     let entry = entry_of(&saved(&homework));
     assert_eq!(

@@ -1,9 +1,7 @@
 //! The catalog's search finds the lesson or the short answer for the questions that people ask
 //! most.
 
-use lesson::{
-    ANSWERS, Hit, errors, lesson_summaries, merged_into, parse_answers, search, search_index,
-};
+use lesson::{ANSWERS, Hit, errors, lesson_summaries, parse_answers, search, search_index};
 
 /// Common search queries. Each line has the acceptable lessons and answers, then the question in
 /// English and in Chinese.
@@ -25,9 +23,9 @@ fn common_questions_find_their_lesson_among_the_first_three_results() {
         for question in questions.split(" | ") {
             let hits = search(question);
             let is_expected = |hit: &Hit| match hit {
-                Hit::Lesson(name) | Hit::Answer(name) => expected
-                    .split(' ')
-                    .any(|expected| merged_into(expected).unwrap_or(expected) == name),
+                Hit::Lesson(name) | Hit::Answer(name) => {
+                    expected.split(' ').any(|expected| expected == name)
+                }
                 Hit::Error(_) => false,
             };
             question_count += 1;
@@ -58,10 +56,7 @@ fn beginners_questions_find_their_lesson_first() {
 #[test]
 fn every_title_finds_its_lesson_first() {
     let search = build_search_fn();
-    for head in lesson_summaries()
-        .iter()
-        .filter(|head| merged_into(&head.name).is_none())
-    {
+    for head in lesson_summaries() {
         for title in [&head.title.en, &head.title.zh] {
             let first = search(title)
                 .into_iter()

@@ -9,7 +9,7 @@ use lesson::{
     puzzle::{Chapter, LEVELS},
     student_copy,
 };
-use proof::validator::{WeakCheck, find_weak_checks, validate};
+use proof::validator::validate;
 use session::{
     homework::{AssignmentId, Homework, puzzle_session},
     play::{
@@ -110,9 +110,6 @@ const WITH_PROGRAM: &str = "format 7\ntitle T\nprogram hello.go\n| package main\
 fn lesson_runs_its_own_program() {
     let lesson = parse("lesson", WITH_PROGRAM).expect("a valid lesson");
     assert_eq!(validate(&lesson).err(), None);
-    let error =
-        parse("lesson", &WITH_PROGRAM.replace("format 7", "format 6")).expect_err("an old format");
-    assert_eq!(error.wrong, LessonErrorKind::NeedsFormat(7));
 }
 
 #[test]
@@ -130,13 +127,22 @@ fn own_task_can_be_assigned_alone() {
 }
 
 #[test]
-fn validator_suggests_a_placeholder_for_a_literal_revision() {
-    let text = "format 6\ntitle T\nstep\ntitle A\n$ put a 1\nexpect put a\nthen That was revision 2, or revision {r2}.\n";
-    let lesson = parse("lesson", text).expect("a valid lesson");
+fn validator_rejects_a_literal_revision() {
+    let lesson = |number: &str| {
+        let text = format!(
+            "title T\nstep\ntitle A\n$ put a 1\nexpect put a\nthen That was revision {number}.\n"
+        );
+        parse("lesson", &text).expect("a valid lesson")
+    };
+    let error = validate(&lesson("2")).expect_err("a literal number");
     assert_eq!(
-        find_weak_checks(&lesson),
-        [WeakCheck::LiteralNumber(7, "{r2}".to_owned())]
+        (error.line, error.wrong),
+        (6, LessonErrorKind::LiteralNumber("{r2}".to_owned()))
     );
+    for number in ["{r2}", "{=2}"] {
+        assert_eq!(validate(&lesson(number)).err(), None);
+        assert_eq!(lesson(number).steps[0].then[0].en, "That was revision 2.");
+    }
 }
 
 fn hand_in(text: &str, name: &str, id: &str) -> (String, Entry) {
@@ -194,12 +200,6 @@ fn student_copy_has_no_trace_of_a_solution() {
 
 #[test]
 fn exercise_that_needs_its_solution_is_refused() {
-    let old_puzzle =
-        "format 5\ntitle T\nstep\npuzzle\nmoves commands\nexpect put a\nsolution\n$ put a 1\n";
-    assert_eq!(
-        puzzle_without_solution(old_puzzle),
-        Err(CannotAssign::NoTarget)
-    );
     let go_task = "format 7\ntitle T\nstep\ntask\ntitle P\nprogram a.go\nexpect put a\nsolution\n$ sed -i s/x/y/ a.go; go run a.go\n";
     assert_eq!(
         student_copy(go_task, false),
@@ -292,7 +292,7 @@ fn settings_take_times_with_units() {
         .expect("valid settings");
     assert_eq!(
         Ok(parsed),
-        parse_config("election=2000000 heartbeat=50000 link=1000+500 auth-token-ttl=300000000")
+        parse_config("election=2000ms heartbeat=50000us link=1000us+500us auth-token-ttl=300s")
     );
     for invalid in [
         "election=1.5s",

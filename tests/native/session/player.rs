@@ -200,8 +200,8 @@ fn validator_reports_a_false_caption() {
 
 #[test]
 fn newer_format_is_rejected() {
-    let error = parse("a", "format 9\ntitle T").expect_err("the format is unknown");
-    assert_eq!(error.wrong, LessonErrorKind::UnknownFormat("9".to_owned()));
+    let error = parse("a", "format 99\ntitle T").expect_err("the format is unknown");
+    assert_eq!(error.wrong, LessonErrorKind::UnknownFormat("99".to_owned()));
 }
 
 #[test]

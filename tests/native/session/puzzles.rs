@@ -312,7 +312,6 @@ fn fix_that_stops_the_attack_must_also_survive_its_disturbances() {
 fn malformed_level_is_reported_at_its_line() {
     // Each case has a level, an edit, and the start of the line that must be reported.
     for (name, from, to, reported) in [
-        ("dethrone", "format 5", "format 4", "puzzle"),
         ("dethrone", "moves cut", "moves snip", "moves"),
         ("dethrone", "moves cut", "# cut", "puzzle"),
         ("dethrone", "$ cut 1 3", "$ freeze 1", "$ freeze"),

@@ -257,10 +257,6 @@ fn invalid_tasks_are_reported_with_their_line() {
         first_error(&TASK.replace("there a", "there b")),
         Some((10, Idle))
     );
-    assert_eq!(
-        first_error(&TASK.replace("format 4", "format 3")),
-        Some((4, NeedsFormat(4)))
-    );
     assert!(matches!(
         first_error(&format!("{TASK}keep role infra1 leader")),
         Some((11, Form(_)))

@@ -398,9 +398,13 @@ fn own_write_returns_after_a_step_that_had_to_rewind() {
     assert!(rewinds > by_tier(1, 5), "{rewinds}");
 }
 
+fn colors() -> Lesson {
+    parse("colors", include_str!("../../data/colors.story")).expect("a valid lesson")
+}
+
 #[test]
 fn own_write_shifts_the_revisions_in_texts_commands_and_grades() {
-    let mut reader = Reader::open(&load_lesson("basics.story"), 1);
+    let mut reader = Reader::open(&colors(), 1);
     assert_eq!(reader.enter("put mine 1"), Standing::Adapted);
     reader.finish();
     let caption = reader.caption();
@@ -416,23 +420,21 @@ fn own_write_shifts_the_revisions_in_texts_commands_and_grades() {
         (9, 1)
     );
 
-    let lesson = load_lesson("txn.story");
+    let text = "title T\nstep\ntitle S\n$ put a 1 -w json\nexpect printed '*\"revision\":{r2}*'";
+    let lesson = parse("numbered", text).expect("a valid lesson");
     let mut reader = Reader::open(&lesson, 0);
     reader.enter("put mine 1");
     reader.finish();
-    assert_eq!(
-        play::progress(&reader.session, &lesson),
-        [true, true, false]
-    );
+    assert_eq!(play::progress(&reader.session, &lesson), [false]);
     assert_eq!(
         play::progress_with_own_numbers(&reader.session, &lesson),
-        [true; 3]
+        [true]
     );
 }
 
 #[test]
 fn way_back_names_the_step_and_undoes_only_what_broke_it() {
-    let mut reader = Reader::open(&load_lesson("basics.story"), 1);
+    let mut reader = Reader::open(&colors(), 1);
     reader.enter("put mine 1");
     assert_eq!(
         reader.enter("compaction 3"),
@@ -453,7 +455,7 @@ fn way_back_names_the_step_and_undoes_only_what_broke_it() {
 
 #[test]
 fn changed_value_is_never_restored_as_the_old_one() {
-    let mut reader = Reader::open(&load_lesson("basics.story"), 3);
+    let mut reader = Reader::open(&colors(), 3);
     assert_eq!(
         reader.enter("put color purple"),
         Standing::OffScript(4, Difference::Key("color".to_owned()))
@@ -462,7 +464,7 @@ fn changed_value_is_never_restored_as_the_old_one() {
 
 #[test]
 fn goal_reached_another_way_is_recognized() {
-    let mut reader = Reader::open(&load_lesson("basics.story"), 3);
+    let mut reader = Reader::open(&colors(), 3);
     assert_eq!(reader.enter("del col --prefix"), Standing::OwnWay);
     assert!(reader.is_step_finished());
 
@@ -476,7 +478,7 @@ fn goal_reached_another_way_is_recognized() {
 
 #[test]
 fn read_typed_ahead_of_its_write_runs_again() {
-    let mut reader = Reader::open(&load_lesson("basics.story"), 0);
+    let mut reader = Reader::open(&colors(), 0);
     assert_eq!(reader.enter("etcdctl get color"), Standing::Adapted);
     (0..2).for_each(|_| reader.press());
     assert!(reader.is_step_finished());
@@ -485,7 +487,7 @@ fn read_typed_ahead_of_its_write_runs_again() {
 /// Only the full tier makes enough detours to reach the limit.
 #[test]
 fn detours_beyond_the_branch_limit_replace_the_oldest() {
-    let mut reader = Reader::open(&load_lesson("basics.story"), 4);
+    let mut reader = Reader::open(&colors(), 4);
     let (detours, branches) = by_tier((20, 21), (300, 256));
     for detour in 0..detours {
         if detour % 20 == 0 {

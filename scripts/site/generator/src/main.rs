@@ -10,7 +10,7 @@ use std::{env, fs, path::Path, process::ExitCode};
 
 mod site;
 
-use lesson::{ANSWERS, FILES, TOUR, errors, lesson_summaries, parse, parse_answers, search_index};
+use lesson::{ANSWERS, FILES, TOUR, errors, lesson_summaries, parse, parse_answers, search_index, stored};
 use site::{Content, Section};
 
 fn main() -> ExitCode {
@@ -56,6 +56,10 @@ fn write_all_files(output: &Path) -> Result<(), String> {
     for (file, text) in FILES {
         write_file(lessons, file, text)?;
     }
+    for (file, html) in site::redirects(&content)? {
+        write_file(lessons, &file, &html)?;
+    }
+    write_file(lessons, stored::GRADING_KEYS_FILE, stored::GRADING_KEYS)?;
     write_file(lessons, "answers.txt", ANSWERS)?;
     let index = search_index(&content.lessons, &content.answers);
     write_file(lessons, "search.txt", &index)?;

@@ -10,7 +10,17 @@ use session::{
     homework::{Grade, Homework},
     sheet::{Sheet, Submission},
 };
-use units::StateHash;
+use units::{StateHash, sentences};
+
+sentences! {
+    /// Why the teacher should look at a submission that counts.
+    #[derive(Clone, Debug, PartialEq, Eq)]
+    pub enum ScoreWarning;
+
+    Doubtful(points: usize) [points, one = *points == 1]
+        "{one|{points} points|1 point} can't be confirmed by replay, which may differ from the earlier release that the student used: check the commands",
+        "有 {points} 分无法通过重放确认，重放结果可能与学生使用的较早版本不同：请检查命令";
+}
 
 /// A column of the grade book.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -51,12 +61,14 @@ pub struct Entry {
     pub student: String,
     /// Empty if the student gave none.
     pub student_id: String,
-    /// `false` for a lab sheet of version 1, whose form had no field for it.
+    /// `false` for a lab sheet of the first format, whose form had no field for it.
     pub was_asked_for_id: bool,
     pub assignment: Assignment,
     /// [`Grade::content_id`], unless the assignment has an ID.
     pub content_id: Option<u64>,
     pub points: usize,
+    /// [`Grade::doubtful_points`]
+    pub doubtful_points: usize,
     pub tasks: Count,
     pub answers: Count,
     pub steps: Count,
@@ -96,6 +108,10 @@ fn column_id(homework: &Homework, grade: &Grade) -> u64 {
 }
 
 impl Entry {
+    pub fn warning(&self) -> Option<ScoreWarning> {
+        (self.doubtful_points > 0).then_some(ScoreWarning::Doubtful(self.doubtful_points))
+    }
+
     pub(super) fn of_homework(
         homework: &Homework,
         grade: &Grade,
@@ -132,6 +148,7 @@ impl Entry {
                 0 => usize::from(steps.done == steps.total),
                 _ => answers.done + tasks.done,
             },
+            doubtful_points: grade.doubtful_points,
             tasks,
             answers,
             steps,
@@ -162,6 +179,7 @@ impl Entry {
                 0 => usize::from(!sheet.explanation.trim().is_empty()),
                 _ => tasks.done,
             },
+            doubtful_points: 0,
             tasks,
             answers: Count::default(),
             steps: Count::default(),

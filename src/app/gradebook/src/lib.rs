@@ -15,7 +15,7 @@ mod verdict;
 
 pub use self::csv::{format_time, write_csv};
 pub use answer_key::AnswerKey;
-pub use entry::{Assignment, Count, Entry, sheet_title};
+pub use entry::{Assignment, Count, Entry, ScoreWarning, sheet_title};
 pub use roster::{NameWarning, student_key};
 pub use stored::{Input, StoredBook};
 pub use verdict::{Message, Status, Verdict};

@@ -12,6 +12,7 @@ fn entry(student: &str, title: &str, points: usize, fingerprint: u64) -> Entry {
         was_asked_for_id: true,
         right_choices: Vec::new(),
         recorded_by: None,
+        doubtful_points: 0,
         content_id: None,
         assignment: Assignment {
             id: title.len() as u64,

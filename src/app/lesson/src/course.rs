@@ -50,11 +50,6 @@ pub struct LessonSummary {
 }
 
 impl LessonSummary {
-    /// Returns whether the catalog lists the lesson. See [`merged_into`].
-    pub fn is_listed(&self) -> bool {
-        merged_into(&self.name).is_none()
-    }
-
     /// Returns what a core lesson teaches the reader to do. In an elective, `about` is the answer to its
     /// title, and is not shown before the end.
     pub fn skill(&self) -> Option<&Text> {
@@ -109,38 +104,20 @@ macro_rules! course {
 course! {
     ["core-keys" "core-revisions" "core-leases" "core-watches" "core-transactions" "core-locks"
         "core-elections" "core-partitions" "core-go" "core-redis"]
-    Keys "basics" "revisions" "txn" "one-put" "leases" "watch";
-    Leases "use-cases" "discovery" "config" "balance" "lock" "leader" "queue";
-    Faults "quorum" "election" "partition" "reads" "catchup" "repair";
-    Go "article" "go-connect" "go-register" "go-watch" "go-retry" "go-paging" "go-restore";
+    Keys "one-put" "leases" "watch";
+    Leases "use-cases" "discovery" "lock" "leader" "queue";
+    Faults "election" "partition" "catchup";
+    Go "article" "go-register" "go-watch" "go-retry" "go-paging" "go-restore";
     Operations "space" "full" "disk" "replace" "members" "alone" "damaged" "roles";
     Kubernetes "kubernetes" "pods" "backup";
-    Outages "outage-partition" "outage-locks" "outage-frozen";
-    Redis "redis" "redis-keys" "redis-feeds" "redis-disk";
+    Outages "outage-partition" "outage-frozen";
+    Redis "redis-keys" "redis-disk";
     ["paper-election" "paper-split" "paper-disk" "paper-matching" "paper-commit" "paper-read"
         "paper-members" "paper-compaction" "paper-client" "paper-lease"]
 }
 
 /// The text of the tour.
 pub const TOUR: &str = include_str!("tour.story");
-
-/// Returns the lesson that has taken over this one's content. The catalog lists such a lesson last, and
-/// its links, its article and homework for it still work.
-pub fn merged_into(name: &str) -> Option<&'static str> {
-    match name {
-        "basics" => Some("core-keys"),
-        "revisions" => Some("core-revisions"),
-        "txn" => Some("core-transactions"),
-        "quorum" => Some("core-elections"),
-        "go-connect" => Some("core-go"),
-        "redis" => Some("core-redis"),
-        "config" | "redis-feeds" => Some("watch"),
-        "balance" => Some("discovery"),
-        "outage-locks" => Some("lock"),
-        "reads" | "repair" => Some("partition"),
-        _ => None,
-    }
-}
 
 /// Maps each rule in `raft::Rules` to the lesson that shows what breaks without it. Disabling an
 /// unlisted rule loses no data. A test checks that this table agrees with the lessons.
@@ -181,7 +158,7 @@ pub fn lesson_summaries() -> Vec<LessonSummary> {
     HEADS.iter().filter_map(head).collect()
 }
 
-/// Returns the number of steps in the current edition of a built-in lesson.
+/// Returns the number of steps in a built-in lesson.
 pub(super) fn step_count(name: &str) -> Option<usize> {
     HEADS.iter().find(|head| head.0 == name).map(|head| head.3)
 }

@@ -16,6 +16,11 @@ pub fn is_in_course(name: &str) -> bool {
     course::contains_lesson(base_lesson_name(name))
 }
 
+/// Returns the name of a built-in lesson's file, which its variant with a disabled rule shares.
+pub fn lesson_file_name(name: &str) -> String {
+    format!("{}.story", base_lesson_name(name))
+}
+
 impl Lesson {
     /// Returns whether this is the variant of a lesson with its Raft rule disabled.
     pub fn is_rule_disabled(&self) -> bool {

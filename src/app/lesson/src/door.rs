@@ -18,7 +18,7 @@ impl Door {
     /// All values, the most urgent goal first.
     pub const ALL: [Self; 5] = [Self::Broken, Self::Exam, Self::Go, Self::Teach, Self::See];
 
-    /// Returns the name of this value in lesson files and URLs.
+    /// Returns the name of this value in URLs.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Broken => "broken",
@@ -29,7 +29,7 @@ impl Door {
         }
     }
 
-    /// Parses a name as used in lesson files and URLs. Returns `None` if it is unknown.
+    /// Parses a name as used in URLs. Returns `None` if it is unknown.
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|door| door.as_str() == name)
     }

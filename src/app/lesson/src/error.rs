@@ -47,8 +47,6 @@ pub enum LessonErrorKind {
     Expectation(String),
     /// The line has invalid syntax. Holds an example of the valid syntax.
     Form(&'static str),
-    /// The `doors` line is empty or has an unknown value.
-    Doors,
     /// The database name is not a plain `.db` file name.
     DatabaseName,
     /// A `time` line has a value other than `flows`.
@@ -121,10 +119,10 @@ pub enum LessonErrorKind {
     PictureNeeds(&'static str),
     /// The `format` line has this number, which this version does not know.
     UnknownFormat(String),
+    /// A guided step has a literal revision or log index. Holds the placeholder for it.
+    LiteralNumber(String),
     /// A `while` condition does not hold at some time when its caption is shown.
     CaptionIsFalse,
-    /// The keyword needs this format or a later one.
-    NeedsFormat(u32),
     /// The keyword is only allowed after a `task` line.
     NoTask,
     /// The line must follow a line with one of these keywords.

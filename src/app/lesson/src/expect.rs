@@ -105,8 +105,6 @@ pub enum Expect {
     Client(ClientCondition),
     Not(Box<Self>),
     All(Vec<Self>),
-    /// A single condition with the meaning that it has from lesson format 6 on. See [`Self::in_format`].
-    Revised(Box<Self>),
 }
 
 /// A milestone on a put's path through the cluster.
@@ -139,8 +137,6 @@ impl Hop {
     }
 }
 
-const FIRST_FORMAT_WITH_REVISED_CONDITIONS: u32 = 6;
-
 /// The keywords that an expectation may start with.
 const EXPECTATION_KEYWORDS: [&str; 17] = [
     "put",
@@ -171,39 +167,6 @@ impl Expect {
         match alternatives {
             Ok(alternatives) if alternatives.len() > 1 => Ok(Self::Any(alternatives)),
             _ => Self::parse_conjunction(text),
-        }
-    }
-
-    /// Gives a parsed expectation the meaning that it has in a lesson of this format.
-    ///
-    /// From format 6 on, a guard must also hold if the compared key is deleted, puts in transactions
-    /// count, no history condition counts a task's setup, and a condition whose evidence has been
-    /// discarded is neither true nor false.
-    #[must_use]
-    pub(super) fn in_format(self, format: u32) -> Self {
-        let convert_all = |parts: Vec<Self>| {
-            parts
-                .into_iter()
-                .map(|part| part.in_format(format))
-                .collect()
-        };
-        match self {
-            _ if format < FIRST_FORMAT_WITH_REVISED_CONDITIONS => self,
-            Self::Any(parts) => Self::Any(convert_all(parts)),
-            Self::All(parts) => Self::All(convert_all(parts)),
-            Self::Not(negated) => Self::Not(Box::new(negated.in_format(format))),
-            Self::Unmet(_) | Self::Reached(..) | Self::State(_) | Self::History(_) => {
-                Self::Revised(Box::new(self))
-            }
-            _ => self,
-        }
-    }
-
-    /// Returns whether this is a `reached` condition, in any format.
-    pub fn is_reached(&self) -> bool {
-        match self {
-            Self::Revised(condition) => condition.is_reached(),
-            _ => matches!(self, Self::Reached(..)),
         }
     }
 

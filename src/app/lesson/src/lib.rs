@@ -5,12 +5,10 @@
 //! The released types in `session::lesson` are conversions of them.
 
 mod answers;
-mod behavior;
 mod client;
 mod course;
 mod disabled_rule;
 mod door;
-mod edition;
 mod error;
 pub mod errors;
 mod expect;
@@ -26,18 +24,17 @@ pub mod puzzle;
 mod search;
 mod stage;
 mod state;
+pub mod stored;
 mod task;
 mod track;
 
 pub use answers::{ANSWERS, Answer, parse_answers};
-pub use behavior::{CUTS_DROP, CUTS_STALL};
 pub use client::{ClientCondition, Report};
 pub use course::{
-    CORE, FIGURES, FILES, LessonSummary, Part, TOUR, lesson_for_rule, lesson_summaries, merged_into,
+    CORE, FIGURES, FILES, LessonSummary, Part, TOUR, lesson_for_rule, lesson_summaries,
 };
-pub use disabled_rule::{DISABLED_RULE_SUFFIX, base_lesson_name, is_in_course};
+pub use disabled_rule::{DISABLED_RULE_SUFFIX, base_lesson_name, is_in_course, lesson_file_name};
 pub use door::Door;
-pub use edition::{FIRST_EDITION, current_edition, earlier_edition_text, edition_file_name};
 pub use error::{LessonError, LessonErrorKind, SourceLine};
 pub use expect::{Expect, Hop};
 pub use figure::Figure;
@@ -46,7 +43,10 @@ pub use model::{
     CaptionCondition, Choice, Database, LEASE, Lesson, LessonLine, Question, Reference, Step, Text,
     matches_command,
 };
-pub use numbers::{Citation, Counter, Renumber, fill_numbers, lease_label, literal_numbers};
+pub use numbers::{
+    Citation, Counter, Renumber, fill_numbers, lease_label, literal_numbers, placeholder,
+    with_placeholders,
+};
 pub use parse::{
     CannotAssign, REMOVED_COMMAND, parse, parse_head, student_copy, without_solutions,
 };

@@ -16,12 +16,12 @@ sentences! { LessonErrorKind:
     Self::UnknownFormat(number) => [number]
         "unknown lesson format {number}: the lesson may need a newer version of etcdscope",
         "未知的课程格式 {number}：这节课可能需要更新版本的 etcdscope";
+    Self::LiteralNumber(placeholder) => [placeholder]
+        "a student's extra write would make this number wrong: write {placeholder} instead",
+        "学生多写入一次，这个数字就不对了：请改写成 {placeholder}";
     Self::CaptionIsFalse =>
         "this condition does not hold while its text is shown",
         "显示对应文字时，这个条件并不成立";
-    Self::NeedsFormat(number) => [number]
-        "this keyword needs the line \"format {number}\" at the top of the file",
-        "使用这个关键字需要在文件开头加上 format {number}";
     Self::MixedPuzzle =>
         "a puzzle must be the file's only step, without a \"database\" or \"time\" line",
         "谜题必须是文件中唯一的步骤，且不能有 database 或 time 行";
@@ -89,9 +89,6 @@ sentences! { LessonErrorKind:
     Self::Form(form) => [form]
         "invalid syntax, expected something like: {form}",
         "语法错误，正确写法示例：{form}";
-    Self::Doors =>
-        "invalid value for \"doors\": use \"broken\", \"exam\", \"go\", \"teach\" or \"see\"",
-        "doors 的值无效：请使用 broken、exam、go、teach 或 see";
     Self::DatabaseName =>
         "invalid database name: write \"database NAME.db\", where NAME.db is a file in the \
          lesson's directory",

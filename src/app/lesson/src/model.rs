@@ -1,6 +1,6 @@
 //! A parsed lesson file.
 
-use super::{Citation, Door, Expect, Figure, Highlight, Pace, Picture, SourceLine, Stage, Task};
+use super::{Citation, Expect, Figure, Highlight, Pace, Picture, SourceLine, Stage, Task};
 
 /// The placeholder in a lesson's commands for the lease granted last.
 pub const LEASE: &str = "$LEASE";
@@ -190,9 +190,6 @@ pub struct Lesson {
     pub about: Text,
     /// The points that are listed at the end of the lesson, instead of `about`.
     pub recap: Vec<Text>,
-    /// The reader goals listed on the `doors` line, which only older lesson files have. The catalog
-    /// does not use them.
-    pub doors: Vec<Door>,
     /// The lesson's notes on the Raft paper, if it covers part of it.
     pub figure: Option<Figure>,
     /// The setup commands that run before the lesson opens.
@@ -215,9 +212,7 @@ pub struct Lesson {
     /// Maps each step's position when the lesson was first published to its current one-based
     /// number. Empty if the steps were never rearranged.
     pub moved: Vec<usize>,
-    /// The edition of a built-in lesson, unless it is the current one.
-    pub earlier_edition: Option<u32>,
-    /// The file's text, if its format has number placeholders. See [`Lesson::renumbered`].
+    /// The file's text as its author wrote it. See [`Lesson::renumbered`].
     pub source: Option<String>,
 }
 

@@ -56,6 +56,29 @@ fn parse_placeholder(text: &str) -> Option<(Counter, u64, i64)> {
     Some((counter, number.parse().ok()?, offset.parse().ok()?))
 }
 
+/// Writes each placeholder in `text` as `{\r7}`, which stands for the literal text `{r7}`.
+pub(super) fn escape_placeholders(text: &str) -> String {
+    let mut parts = text.split('{');
+    let mut escaped = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        escaped.extend([
+            if starts_with_placeholder(part) {
+                "{\\"
+            } else {
+                "{"
+            },
+            part,
+        ]);
+    }
+    escaped
+}
+
+/// `text` is what follows an opening brace.
+fn starts_with_placeholder(text: &str) -> bool {
+    text.split_once('}')
+        .is_some_and(|(name, _)| parse_placeholder(name).is_some())
+}
+
 /// Replaces the placeholders in `text`. Other braces, and shell variables such as `${r1}`, are kept.
 pub fn fill_numbers(text: &str, renumber: &mut dyn FnMut(Counter, u64) -> u64) -> String {
     let mut parts = text.split('{');
@@ -72,7 +95,29 @@ pub fn fill_numbers(text: &str, renumber: &mut dyn FnMut(Counter, u64) -> u64) -
                 };
                 filled += rest;
             }
-            None => filled.extend(["{", part]),
+            None => {
+                let escaped = part
+                    .strip_prefix('\\')
+                    .filter(|rest| starts_with_placeholder(rest));
+                filled.extend(["{", escaped.unwrap_or(part)]);
+            }
+        }
+    }
+    filled
+}
+
+/// Replaces each fixed number, such as `{=5}`, with its digits. It counts as a literal number, but the validator
+/// knows that its author meant that.
+pub(super) fn fill_fixed_numbers(text: &str) -> String {
+    let mut parts = text.split("{=");
+    let mut filled = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        match part
+            .split_once('}')
+            .filter(|(digits, _)| digits.parse::<u64>().is_ok())
+        {
+            Some((digits, rest)) => filled.extend([digits, rest]),
+            None => filled.extend(["{=", part]),
         }
     }
     filled
@@ -106,6 +151,23 @@ pub fn literal_numbers(line: &str) -> Vec<(Counter, &str)> {
         Some((counter, rest.split(|ch: char| !ch.is_ascii_digit()).next()?))
     };
     PREFIXES.into_iter().filter_map(number).collect()
+}
+
+/// Replaces each literal revision and log index in `text` with its placeholder.
+pub fn with_placeholders(text: &str) -> String {
+    let mut text = text.to_owned();
+    while let Some(&(counter, number)) = literal_numbers(&text).first() {
+        let start = number.as_ptr().addr() - text.as_ptr().addr();
+        let (range, placeholder) = (start..start + number.len(), placeholder(counter, number));
+        text.replace_range(range, &placeholder);
+    }
+    text
+}
+
+/// Returns the placeholder for a result of [`literal_numbers`].
+pub fn placeholder(counter: Counter, number: &str) -> String {
+    let letter = if counter == Counter::Index { 'i' } else { 'r' };
+    format!("{{{letter}{number}}}")
 }
 
 impl Lesson {

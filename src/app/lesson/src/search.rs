@@ -43,29 +43,23 @@ pub fn search_index(lessons: &[Lesson], answers: &[Answer]) -> String {
             .join("\t")
             + "\n"
     };
-    let lessons = lessons
-        .iter()
-        .filter(|lesson| {
-            crate::merged_into(&lesson.name)
-                .is_none_or(|name| lessons.iter().all(|other| other.name != name))
-        })
-        .map(|lesson| {
-            let steps = lesson.steps.iter().flat_map(|step| {
-                let question = step.question.iter().map(|question| &question.text);
-                question
-                    .chain([&step.title])
-                    .chain(&step.says)
-                    .chain(&step.then)
-            });
-            let body = steps.chain([&lesson.about]).chain(&lesson.recap).collect();
-            line(
-                "lesson",
-                &lesson.name,
-                &lesson.title,
-                &lesson.keywords,
-                body,
-            )
+    let lessons = lessons.iter().map(|lesson| {
+        let steps = lesson.steps.iter().flat_map(|step| {
+            let question = step.question.iter().map(|question| &question.text);
+            question
+                .chain([&step.title])
+                .chain(&step.says)
+                .chain(&step.then)
         });
+        let body = steps.chain([&lesson.about]).chain(&lesson.recap).collect();
+        line(
+            "lesson",
+            &lesson.name,
+            &lesson.title,
+            &lesson.keywords,
+            body,
+        )
+    });
     let answers = answers.iter().map(|answer| {
         let body = answer.says.iter().collect();
         line(

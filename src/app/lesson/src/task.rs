@@ -56,11 +56,10 @@ pub fn extract_task(text: &str, step: usize) -> Option<String> {
             Some("title" | "about" | "recap" | "moved")
         )
     });
-    let format = header.remove(
-        header
-            .iter()
-            .position(|line| line.trim().starts_with("format "))?,
-    );
+    let format = header
+        .iter()
+        .position(|line| line.trim().starts_with("format "));
+    let format = format.map_or("", |index| header.remove(index));
     Some(format!(
         "{format}\ntitle en {}\ntitle zh {}\n{}\nstep\n{}",
         title.en,

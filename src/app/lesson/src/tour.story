@@ -1,5 +1,5 @@
 # The tour of the Learn view. docs/writing-lessons.md describes the format.
-format 8
+format 9
 title en The tour
 title zh 导览
 client en web server

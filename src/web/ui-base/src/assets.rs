@@ -9,7 +9,7 @@ use crate::{
         compression::gunzip_if_needed,
     },
 };
-use lesson::{edition_file_name, lesson_summaries};
+use lesson::lesson_summaries;
 
 /// Fetches a file as text. Returns `None` if the request fails.
 pub async fn fetch_text(path: &str) -> Option<String> {
@@ -32,9 +32,9 @@ pub async fn fetch_body(path: &str, method: &str) -> Option<JsValue> {
     await_promise(body).await
 }
 
-/// Fetches the text of a built-in lesson, which its variant with a disabled rule shares.
-pub async fn fetch_lesson_text(name: &str, edition: u32) -> Option<String> {
-    fetch_text(&format!("./lessons/{}", edition_file_name(name, edition))).await
+/// Fetches a text file that is published with the lessons.
+pub async fn fetch_lesson_file(file: &str) -> Option<String> {
+    fetch_text(&format!("./lessons/{file}")).await
 }
 
 /// Fetches and decompresses a database that lessons start from. Returns `None` on failure.

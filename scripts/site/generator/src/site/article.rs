@@ -3,12 +3,12 @@
 use super::{
     Content,
     document::{
-        Page, Section, app_url, lesson_link, render_figure, render_heading, render_references,
+        Page, Section, app_url, lesson_link, page_url, render_figure, render_heading, render_references,
     },
     errors,
     language::{Language, escape},
 };
-use lesson::{Lesson, LessonLine, Question, Step, Task, Text, merged_into};
+use lesson::{Lesson, LessonLine, Question, Step, Task, Text};
 
 /// Returns the page for the lesson at `index`.
 pub(super) fn page(language: Language, content: &Content, index: usize) -> Page {
@@ -34,13 +34,6 @@ pub(super) fn page(language: Language, content: &Content, index: usize) -> Page 
             |skill| language.html(skill),
         ),
     );
-    if let Some(merged) = merged_into(&lesson.name).and_then(|name| content.lesson(name).ok()) {
-        let label = language.pick("This lesson is now part of: ", "本课已并入：");
-        body += &format!(
-            "<p class=\"note\">{label}{}</p>\n",
-            lesson_link(merged, language)
-        );
-    }
     for (number, step) in (1..).zip(&lesson.steps) {
         body += &render_step(language, lesson, step, number);
     }
@@ -49,22 +42,9 @@ pub(super) fn page(language: Language, content: &Content, index: usize) -> Page 
         language.pick("In short", "本课回顾"),
         render_list(language, lesson.closing_points())
     );
-    for part in content
-        .lessons
-        .iter()
-        .filter(|part| merged_into(&part.name) == Some(&lesson.name))
-    {
-        let label = language.pick("See also: ", "另见：");
-        body += &format!(
-            "<p class=\"note\">{label}{}</p>\n",
-            lesson_link(part, language)
-        );
-    }
     body += &errors::render_lesson_errors(language, &content.errors, &lesson.name);
     body += &render_references(&lesson.references, language);
-    if let Some(next) = content.lessons[index + 1..]
-        .iter()
-        .find(|next| merged_into(&next.name).is_none())
+    if let Some(next) = content.lessons.get(index + 1)
     {
         let label = language.pick("Next: ", "下一课：");
         body += &format!(
@@ -80,6 +60,18 @@ pub(super) fn page(language: Language, content: &Content, index: usize) -> Page 
         description: language.plain(&lesson.about),
         body,
     }
+}
+
+/// Returns the HTML that forwards the URL of a retired lesson's article to its successor's.
+pub(crate) fn redirect(successor: &Lesson, language: Language) -> String {
+    format!(
+        "<!doctype html>\n<html lang=\"{}\">\n<meta charset=\"utf-8\">\n\
+         <meta http-equiv=\"refresh\" content=\"0; url={}\">\n<title>{}</title>\n{}\n</html>\n",
+        language.tag(),
+        page_url(Section::Lessons, &successor.name, language),
+        escape(&language.plain(&successor.title)),
+        lesson_link(successor, language)
+    )
 }
 
 fn render_step(language: Language, lesson: &Lesson, step: &Step, number: usize) -> String {

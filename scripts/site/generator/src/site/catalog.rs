@@ -14,11 +14,7 @@ pub(super) fn page(language: Language, content: &Content) -> Result<Page, String
          simulated cluster in your browser, with nothing to install.",
         "图解 etcd 的常见问题。每一课都可以在浏览器里的模拟集群上运行，无需安装。",
     );
-    let count = content
-        .summaries
-        .iter()
-        .filter(|summary| summary.is_listed())
-        .count();
+    let count = content.summaries.len();
     let label = format!("{count} {}", language.pick("lessons", "节课"));
     let mut body = render_heading(&label, title, description);
     let link = |track: Track| {
@@ -60,7 +56,7 @@ pub(super) fn page(language: Language, content: &Content) -> Result<Page, String
 fn render_track(language: Language, content: &Content, track: Track) -> String {
     let all = content.lessons.iter().zip(&content.summaries);
     let lessons: Vec<_> = all
-        .filter(|(_, summary)| summary.track == track && summary.is_listed())
+        .filter(|(_, summary)| summary.track == track)
         .collect();
     let (english, chinese) = track.titles();
     let mut html = format!(

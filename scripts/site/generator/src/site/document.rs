@@ -39,7 +39,7 @@ pub(crate) struct Page {
     pub(super) body: String,
 }
 
-fn file_name(name: &str, language: Language) -> String {
+pub(super) fn file_name(name: &str, language: Language) -> String {
     match name {
         "" => format!("{}.html", language.tag()),
         _ => format!("{name}.{}.html", language.tag()),

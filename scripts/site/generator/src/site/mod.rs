@@ -63,3 +63,15 @@ pub(crate) fn pages(content: &Content) -> Result<Vec<Page>, String> {
     }
     Ok(pages)
 }
+
+/// Returns the file name and HTML of the page that stands in for each retired lesson's article.
+pub(crate) fn redirects(content: &Content) -> Result<Vec<(String, String)>, String> {
+    let mut files = Vec::new();
+    for language in Language::ALL {
+        for (name, successor) in lesson::stored::RETIRED_LESSONS {
+            let html = article::redirect(content.lesson(successor)?, language);
+            files.push((document::file_name(name, language), html));
+        }
+    }
+    Ok(files)
+}

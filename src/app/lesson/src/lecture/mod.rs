@@ -6,8 +6,11 @@ mod built_in;
 use std::{fmt, ops::RangeInclusive};
 
 use crate::{
-    FIRST_EDITION, base_lesson_name, course::step_count, current_edition, is_in_course,
+    base_lesson_name,
+    course::step_count,
+    is_in_course,
     puzzle::LEVELS,
+    stored::{LECTURE_VERSION, upgrade_lecture},
 };
 pub use built_in::{LECTURES, SLIDES, Slide};
 use units::sentences;
@@ -17,14 +20,12 @@ pub const MAX_MINUTES: u32 = 180;
 pub const MAX_TEXT_CHARS: usize = 2_000;
 
 /// Separates a part from its notes. [`escape`] never writes it.
-const NOTES_SEPARATOR: &str = "~n";
+pub(crate) const NOTES_SEPARATOR: &str = "~n";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Content {
     Lesson {
         name: String,
-        /// The edition that the step indexes refer to.
-        edition: u32,
         steps: RangeInclusive<usize>,
     },
     Puzzle(String),
@@ -115,26 +116,15 @@ impl Lecture {
     /// # Errors
     /// Fails if the text is incomplete, or names content that does not exist.
     pub fn parse(text: &str) -> Result<Self, LectureError> {
-        let has_notes = text.starts_with("4_") || text.starts_with("5_");
         let parts = match LECTURES.iter().find(|(name, _)| *name == text) {
-            Some((_, parts)) => parts,
-            None => match text.split_once('_') {
-                Some(("1" | "2" | "4" | "5", rest)) => {
-                    rest.strip_suffix("_end").ok_or(LectureError::Incomplete)?
-                }
-                _ => return Err(LectureError::Unknown),
-            },
+            Some((_, parts)) => (*parts).to_owned(),
+            None => upgrade_lecture(text)?,
         };
         if parts.split('_').count() > MAX_PARTS {
             return Err(LectureError::TooLong(MAX_PARTS));
         }
         let parts = (1..).zip(parts.split('_')).map(|(number, part)| {
-            let part = if has_notes {
-                Part::parse_with_notes(part)
-            } else {
-                Part::parse(part)
-            };
-            part.ok_or(LectureError::InvalidPart(number))
+            Part::parse_with_notes(part).ok_or(LectureError::InvalidPart(number))
         });
         Ok(Self {
             parts: parts.collect::<Result<_, _>>()?,
@@ -220,38 +210,27 @@ impl Part {
     }
 }
 
-/// Parses `NAME[.FIRST[.LAST[.EDITION]]]`.
+/// Parses `NAME[.FIRST[.LAST]]`.
 fn parse_lesson(text: &str) -> Option<Content> {
     let mut fields = text.split('.');
     let name = fields.next().filter(|name| is_in_course(name))?;
-    let (count, current) = (step_count(base_lesson_name(name))?, current_edition(name));
+    let count = step_count(base_lesson_name(name))?;
     let mut number_or = |default: usize| {
         fields
             .next()
             .map_or(Some(default), |field| field.parse().ok())
     };
     let (first, last) = (number_or(1)?, number_or(count)?);
-    let edition = u32::try_from(number_or(current as usize)?).ok()?;
-    let is_valid = (FIRST_EDITION..=current).contains(&edition)
-        && (1..=last).contains(&first)
-        && (last <= count || edition < current);
+    let is_valid = (1..=last).contains(&first) && last <= count;
     (is_valid && fields.next().is_none()).then(|| Content::Lesson {
         name: name.to_owned(),
-        edition,
         steps: first - 1..=last - 1,
     })
 }
 
 impl fmt::Display for Lecture {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // Earlier releases can open a lecture that needs nothing of a later version. Version 3 is a reference.
-        let version = |part: &Part| match part.content {
-            Content::Assigned { .. } => 5,
-            _ if !part.notes.is_empty() => 4,
-            Content::Own(..) => 2,
-            _ => 1,
-        };
-        write!(f, "{}", self.parts.iter().map(version).max().unwrap_or(1))?;
+        f.write_str(LECTURE_VERSION)?;
         for part in &self.parts {
             write!(f, "_{part}")?;
         }
@@ -268,13 +247,9 @@ impl fmt::Display for Part {
         } = self;
         match content {
             Content::Own(kind, name) => write!(f, "{}.{minutes}.{}", kind.keyword(), escape(name)),
-            Content::Lesson {
-                name,
-                edition,
-                steps,
-            } => write!(
+            Content::Lesson { name, steps } => write!(
                 f,
-                "lesson.{minutes}.{name}.{}.{}.{edition}",
+                "lesson.{minutes}.{name}.{}.{}",
                 steps.start() + 1,
                 steps.end() + 1
             ),
@@ -309,10 +284,8 @@ mod tests {
     fn link_round_trips_and_every_truncation_is_rejected() {
         let mut lecture = Lecture::parse("developers").expect("a built-in lecture");
         lecture.parts[1].content = Content::Text("a_end.b ~u~t 租约".to_owned());
-        assert!(lecture.to_string().starts_with("1_"));
         lecture.parts[2].content = Content::Own(OwnPart::Demo, "a_b.c".to_owned());
         let text = lecture.to_string();
-        assert!(text.starts_with("2_"));
         assert_eq!(Lecture::parse(&text), Ok(lecture));
         assert!(
             text.char_indices()
@@ -321,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn notes_need_version_4_and_round_trip() {
+    fn notes_round_trip() {
         let mut lecture = Lecture::parse("1_text.2.a~nb_playground.5_end").expect("a lecture");
         assert_eq!(lecture.parts[0].content, Content::Text("a~nb".to_owned()));
         lecture.parts[0].notes = "ask ~n_end 租约".to_owned();
@@ -329,13 +302,13 @@ mod tests {
         let text = lecture.to_string();
         assert_eq!(
             text,
-            "4_text.2.a~tnb~nask ~tn~uend 租约_playground.5~npause_end"
+            "5_text.2.a~tnb~nask ~tn~uend 租约_playground.5~npause_end"
         );
         assert_eq!(Lecture::parse(&text), Ok(lecture));
     }
 
     #[test]
-    fn copy_with_a_homework_link_needs_version_5_and_is_recognized() {
+    fn copy_with_a_homework_link_is_recognized() {
         let parse = |text| Lecture::parse(text).expect("a lecture");
         let own = parse("4_text.2.A~nmine_assignment.1.draft_end");
         let text = "5_text.2.A_assigned.1.https://a.b/?homework=custom~u1\nLocks_end";
@@ -357,16 +330,16 @@ mod tests {
     fn invalid_part_is_reported_by_number() {
         for part in [
             "lesson.5.nope",
-            "lesson.5.quorum.0",
-            "lesson.5.quorum.3.2",
-            "lesson.5.quorum.1.99",
-            "lesson.5.quorum.1.2.99",
+            "lesson.5.leases.0",
+            "lesson.5.leases.3.2",
+            "lesson.5.leases.1.99",
+            "lesson.5.leases.1.2.x",
             "puzzle.5.x",
             "playground.999",
             "",
         ] {
             assert_eq!(
-                Lecture::parse(&format!("1_lesson.5.quorum.1.2.1_{part}_end")),
+                Lecture::parse(&format!("5_lesson.5.leases.1.2_{part}_end")),
                 Err(LectureError::InvalidPart(2)),
                 "{part}"
             );

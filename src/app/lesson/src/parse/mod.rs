@@ -5,21 +5,15 @@ mod student_copy;
 mod task;
 
 use super::{
-    CaptionCondition, Choice, Citation, Database, Door, Expect, Highlight, Lesson, LessonError,
+    CaptionCondition, Choice, Citation, Database, Expect, Highlight, Lesson, LessonError,
     LessonErrorKind, LessonLine, Pace, Picture, Reference, Renumber, SourceLine, Stage,
-    StageAction, Step, Text, fill_numbers, numbers::find_literal_numbers,
+    StageAction, Step, Text, fill_numbers,
+    numbers::{fill_fixed_numbers, find_literal_numbers},
     stage::split_shell_prefix,
+    stored,
 };
 pub use student_copy::{CannotAssign, REMOVED_COMMAND, student_copy, without_solutions};
 use task::{CommandList, FeedbackOwner, find_task_error};
-
-/// The newest version of the lesson format. Each version extends the previous one.
-const FORMAT: u32 = 8;
-const FIRST_FORMAT_WITH_QUESTION_STEPS: u32 = 8;
-const FIRST_FORMAT_WITH_EXPLANATIONS: u32 = 8;
-const FIRST_FORMAT_WITH_OWN_PROGRAMS: u32 = 7;
-const FIRST_FORMAT_WITH_TASKS: u32 = 4;
-const FIRST_FORMAT_WITH_PLACEHOLDERS: u32 = 3;
 
 /// The sections of a lesson file, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +28,6 @@ enum Section {
 /// The state of the parser for one lesson file.
 struct LessonParser {
     lesson: Lesson,
-    format: u32,
     section: Section,
     commands: CommandList,
     feedback_owner: FeedbackOwner,
@@ -63,11 +56,9 @@ pub(super) fn parse_with_numbers(
     renumber: Renumber<'_>,
 ) -> Result<Lesson, LessonError> {
     let mut parser = LessonParser::new(file);
-    parser.parse_lines(text, renumber)?;
-    parser.resolve_cuts_setting()?;
+    parser.parse_lines(&stored::upgrade(text)?, renumber)?;
     parser.lesson.supply_programs([]);
-    parser.lesson.source =
-        (parser.format >= FIRST_FORMAT_WITH_PLACEHOLDERS).then(|| text.to_owned());
+    parser.lesson.source = Some(text.to_owned());
     parser.at = SourceLine(text.lines().count().max(1));
     let end = parser.check_end_of_file();
     end.map_err(|problem| parser.error_at_line(problem))?;
@@ -80,8 +71,7 @@ pub(super) fn parse_with_numbers(
 /// Reports the first invalid line.
 pub fn parse_head(file: &str, text: &str) -> Result<Lesson, LessonError> {
     let mut parser = LessonParser::new(file);
-    parser.parse_lines(text, &|_, number| number)?;
-    parser.resolve_cuts_setting()?;
+    parser.parse_lines(&stored::upgrade(text)?, &|_, number| number)?;
     Ok(parser.lesson)
 }
 
@@ -94,7 +84,6 @@ impl LessonParser {
                 name,
                 ..Lesson::default()
             },
-            format: 1,
             section: Section::Head,
             commands: CommandList::default(),
             feedback_owner: FeedbackOwner::default(),
@@ -112,17 +101,15 @@ impl LessonParser {
                 continue;
             }
             let mut citations = Vec::new();
+            let line = &fill_fixed_numbers(line);
             find_literal_numbers(line, &mut citations);
-            let line = match self.format {
-                ..FIRST_FORMAT_WITH_PLACEHOLDERS => line.to_owned(),
-                _ => fill_numbers(line, &mut |counter, number| {
-                    citations.push(Citation {
-                        counter,
-                        number: Some(number),
-                    });
-                    renumber(counter, number)
-                }),
-            };
+            let line = fill_numbers(line, &mut |counter, number| {
+                citations.push(Citation {
+                    counter,
+                    number: Some(number),
+                });
+                renumber(counter, number)
+            });
             let (keyword, rest) = line.split_once(char::is_whitespace).unwrap_or((&line, ""));
             self.at = SourceLine(number);
             let result = self.parse_line(keyword, rest.trim());
@@ -150,12 +137,7 @@ impl LessonParser {
         {
             return Ok(());
         }
-        if matches!(keyword, "task" | "feedback" | "recap") && self.format < FIRST_FORMAT_WITH_TASKS
-        {
-            return Err(LessonErrorKind::NeedsFormat(FIRST_FORMAT_WITH_TASKS));
-        }
-        if (self.format > FIRST_FORMAT_WITH_TASKS || keyword == "puzzle")
-            && self.parse_puzzle_line(keyword, rest)?
+        if self.parse_puzzle_line(keyword, rest)?
             || self.parse_task_line(keyword, rest)?
             || self.parse_catalog_line(keyword, rest)?
             || self.parse_diagram_line(keyword, rest)?
@@ -178,7 +160,6 @@ impl LessonParser {
             "answers" if self.section == Section::Head && rest == "hidden" => {
                 self.lesson.hides_answers = true;
             }
-            "doors" if self.section == Section::Head => self.lesson.doors = parse_doors(rest)?,
             "stage" => {
                 let (step, at) = self.current_step()?;
                 step.stages.push(Stage {
@@ -220,24 +201,17 @@ impl LessonParser {
                 (step.program, step.program_at) = (Some(rest.to_owned()), at);
             }
             "expect" => {
-                let expect = Expect::parse(rest)?.in_format(self.format);
+                let expect = Expect::parse(rest)?;
                 let (step, at) = self.current_step()?;
                 step.expects.push(expect);
                 step.expects_at.push(at);
             }
-            "format" if self.section == Section::Head => {
-                let number = rest
-                    .parse()
-                    .ok()
-                    .filter(|number| (1..=FORMAT).contains(number));
-                self.format =
-                    number.ok_or_else(|| LessonErrorKind::UnknownFormat(units::excerpt(rest)))?;
-            }
+            // `stored::upgrade` has read this line.
+            "format" if self.section == Section::Head => {}
             "while" => {
-                let format = self.format;
                 let (step, at) = self.current_step()?;
                 let condition = CaptionCondition {
-                    expect: Expect::parse(rest)?.in_format(format),
+                    expect: Expect::parse(rest)?,
                     is_result: !step.then.is_empty(),
                     at,
                 };
@@ -247,7 +221,7 @@ impl LessonParser {
                 }
             }
             "holds" => {
-                let holds = Expect::parse(rest)?.in_format(self.format);
+                let holds = Expect::parse(rest)?;
                 let at = self.at;
                 let choice = self.current_choice()?;
                 (choice.holds, choice.at) = (Some(holds), at);
@@ -265,9 +239,6 @@ impl LessonParser {
 
     /// Starts a Go program whose source is on the following `|` lines.
     fn begin_program(&mut self, name: &str) -> Result<(), LessonErrorKind> {
-        if self.format < FIRST_FORMAT_WITH_OWN_PROGRAMS {
-            return Err(LessonErrorKind::NeedsFormat(FIRST_FORMAT_WITH_OWN_PROGRAMS));
-        }
         let is_allowed = |ch: char| ch.is_ascii_alphanumeric() || "-_".contains(ch);
         let is_valid = name
             .strip_suffix(".go")
@@ -319,14 +290,7 @@ impl LessonParser {
     fn parse_diagram_line(&mut self, keyword: &str, rest: &str) -> Result<bool, LessonErrorKind> {
         let at = self.at;
         match (keyword, rest) {
-            ("show", _) => {
-                let pictures = Picture::parse_list(rest)?;
-                if pictures.contains(&Picture::Why) && self.format < FIRST_FORMAT_WITH_EXPLANATIONS
-                {
-                    return Err(LessonErrorKind::NeedsFormat(FIRST_FORMAT_WITH_EXPLANATIONS));
-                }
-                self.current_step()?.0.shown = pictures;
-            }
+            ("show", _) => self.current_step()?.0.shown = Picture::parse_list(rest)?,
             ("filter", _) => rest.clone_into(&mut self.current_step()?.0.filter),
             ("highlight", _) => {
                 let (highlight, (step, _)) = (Highlight::parse(rest, at)?, self.current_step()?);
@@ -411,21 +375,13 @@ impl LessonParser {
         Ok(())
     }
 
-    fn resolve_cuts_setting(&mut self) -> Result<(), LessonError> {
-        self.at = self.lesson.world_at;
-        let resolved = self.lesson.resolve_cuts_setting(self.format);
-        resolved.map_err(|problem| self.error_at_line(problem))
-    }
-
     /// Checks that the last section is complete and that the lesson has at least one step.
     fn check_end_of_file(&mut self) -> Result<(), LessonErrorKind> {
         self.check_section_complete()?;
         if self.lesson.steps.is_empty() {
             return Err(LessonErrorKind::NoSteps);
         }
-        if self.format > FIRST_FORMAT_WITH_TASKS
-            && let Some((at, problem)) = puzzle::find_puzzle_error(&self.lesson)
-        {
+        if let Some((at, problem)) = puzzle::find_puzzle_error(&self.lesson) {
             self.at = at;
             return Err(problem);
         }
@@ -450,7 +406,7 @@ impl LessonParser {
                 Some(LessonErrorKind::MixedStages)
             }
             (Section::Steps, Some(step)) => {
-                find_task_error(&lesson.steps).or_else(|| find_step_error(step, self.format))
+                find_task_error(&lesson.steps).or_else(|| find_step_error(step))
             }
             _ => None,
         };
@@ -624,16 +580,8 @@ fn parse_database_name(name: &str) -> Result<Database, LessonErrorKind> {
     })
 }
 
-/// Parses the values on a `doors` line. There must be at least one.
-fn parse_doors(names: &str) -> Result<Vec<Door>, LessonErrorKind> {
-    let doors: Option<Vec<Door>> = names.split_whitespace().map(Door::from_name).collect();
-    doors
-        .filter(|doors| !doors.is_empty())
-        .ok_or(LessonErrorKind::Doors)
-}
-
 /// Returns the first problem with a parsed step, such as a missing title, command or expectation.
-fn find_step_error(step: &Step, format: u32) -> Option<LessonErrorKind> {
+fn find_step_error(step: &Step) -> Option<LessonErrorKind> {
     let question = step.question.as_ref();
     let choices = question.map_or(&[][..], |question| &question.choices);
     let conditional = choices.iter().filter(|choice| choice.holds.is_some());
@@ -644,7 +592,10 @@ fn find_step_error(step: &Step, format: u32) -> Option<LessonErrorKind> {
         || !step.shown.is_empty()
         || !step.highlights.is_empty();
     // A step with `expect reached` needs no commands, because it follows an earlier step's put.
-    let follows_put = step.expects.iter().any(Expect::is_reached);
+    let follows_put = step
+        .expects
+        .iter()
+        .any(|expect| matches!(expect, Expect::Reached(..)));
     let checks = [
         (step.title.en.is_empty(), LessonErrorKind::StepUntitled),
         (
@@ -652,9 +603,7 @@ fn find_step_error(step: &Step, format: u32) -> Option<LessonErrorKind> {
             LessonErrorKind::FewAnswers,
         ),
         (
-            conditional > 0
-                && conditional + 1 < choices.len()
-                && (format < FIRST_FORMAT_WITH_TASKS || choices[0].holds.is_none()),
+            conditional > 0 && conditional + 1 < choices.len() && choices[0].holds.is_none(),
             LessonErrorKind::Unheld,
         ),
         (
@@ -664,10 +613,6 @@ fn find_step_error(step: &Step, format: u32) -> Option<LessonErrorKind> {
         (
             !step.stages.is_empty() && has_own_content,
             LessonErrorKind::MixedStages,
-        ),
-        (
-            step.only_asks() && format < FIRST_FORMAT_WITH_QUESTION_STEPS,
-            LessonErrorKind::NeedsFormat(FIRST_FORMAT_WITH_QUESTION_STEPS),
         ),
         (
             step.lines.is_empty()

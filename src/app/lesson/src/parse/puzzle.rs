@@ -7,13 +7,11 @@ use super::{
 use crate::{
     Check, Expect, Lesson, LessonErrorKind, SourceLine, Text,
     puzzle::{
-        Chapter, Client, Code, Disturbance, Job, Move, MoveKind, Patch, Puzzle, TARGET_FORMAT,
-        TargetEvent, client_name,
+        Chapter, Client, Code, Disturbance, Job, Move, MoveKind, Patch, Puzzle, TargetEvent,
+        client_name,
     },
 };
 
-const FIRST_FORMAT_WITH_PUZZLES: u32 = 5;
-const FIRST_FORMAT_WITH_DISTURBANCES: u32 = 6;
 const MOVES_USAGE: &str = "moves commands, or moves cut wait (any of: step, pause, cut, isolate, crash, freeze, write, elect, wait)";
 
 /// The Go code that the next `|` line belongs to.
@@ -49,9 +47,6 @@ impl LessonParser {
                 self.current_puzzle()?.timers =
                     members.ok_or(LessonErrorKind::Form("timers 2 1 3"))?;
             }
-            ("target", _) if self.format < TARGET_FORMAT => {
-                return Err(LessonErrorKind::NeedsFormat(TARGET_FORMAT));
-            }
             ("target", _) => {
                 let usage = LessonErrorKind::Form("target revision KEY=VALUE KEY");
                 let event = TargetEvent::parse(rest).ok_or(usage)?;
@@ -71,9 +66,6 @@ impl LessonParser {
             }
             ("attack", "") => self.commands = self.current_patch().map(|_| CommandList::Attack)?,
             ("given", _) => self.current_job()?.given.push(rest.to_owned()),
-            ("despite", _) if self.format < FIRST_FORMAT_WITH_DISTURBANCES => {
-                return Err(LessonErrorKind::NeedsFormat(FIRST_FORMAT_WITH_DISTURBANCES));
-            }
             ("despite", _) => {
                 let kinds: Option<Vec<_>> = words.map(Disturbance::from_name).collect();
                 let usage = LessonErrorKind::Form(
@@ -84,7 +76,7 @@ impl LessonParser {
             }
             ("job", _) => {
                 let check = Check {
-                    condition: Expect::parse(rest)?.in_format(self.format),
+                    condition: Expect::parse(rest)?,
                     feedback: Text::default(),
                     at,
                 };
@@ -102,9 +94,6 @@ impl LessonParser {
     }
 
     fn begin_puzzle(&mut self) -> Result<(), LessonErrorKind> {
-        if self.format < FIRST_FORMAT_WITH_PUZZLES {
-            return Err(LessonErrorKind::NeedsFormat(FIRST_FORMAT_WITH_PUZZLES));
-        }
         self.parse_task_line("task", "")?;
         self.current_step()?.0.title = self.lesson.title.clone();
         self.current_task()?.puzzle = Some(Box::new(Puzzle {

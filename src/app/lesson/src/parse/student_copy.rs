@@ -11,6 +11,7 @@ use super::{
 use crate::{
     Lesson, LessonLine, Step,
     puzzle::{Chapter, Puzzle},
+    stored,
 };
 use units::{Arrange, sentences};
 
@@ -23,8 +24,8 @@ sentences! {
     pub enum CannotAssign;
 
     NoTarget
-        "This puzzle can't be assigned, because its goal can't be described without its solution. Use format 6 or later, and only commands that change keys, leases or watches.",
-        "这道谜题无法布置：去掉解法后就无法描述它的目标。请使用 format 6 或更高版本，并且只用会改变 key、租约或 watch 的命令。";
+        "This puzzle can't be assigned, because its goal can't be described without its solution. Use only commands that change keys, leases or watches.",
+        "这道谜题无法布置：去掉解法后就无法描述它的目标。请只用会改变 key、租约或 watch 的命令。";
     MixedRunCommand(line: usize)
         "This task can't be assigned, because students need the go run command in line {line}. Move the other commands of that line to lines of their own.",
         "这个任务无法布置：学生需要第 {line} 行的 go run 命令。请把这一行的其他命令移到单独的行里。";
@@ -95,8 +96,9 @@ impl LessonParser {
 /// Returns each line with its role. `lesson` is the parsed `text`.
 fn classify<'a>(text: &'a str, lesson: &Lesson) -> Result<Vec<(&'a str, Role)>, CannotAssign> {
     let (mut parser, mut lines) = (LessonParser::new("lesson"), Vec::new());
-    for (number, line) in (1..).zip(text.lines()) {
-        let parsed = parser.parse_lines(line, &|_, number| number);
+    let upgraded = stored::upgrade(text).map_err(|_| CannotAssign::Invalid)?;
+    for (number, (line, current)) in (1..).zip(text.lines().zip(upgraded.lines())) {
+        let parsed = parser.parse_lines(current, &|_, number| number);
         parsed.map_err(|_| CannotAssign::Invalid)?;
         let index = parser.lesson.steps.len().checked_sub(1);
         let role = match (

@@ -61,7 +61,7 @@ impl LessonParser {
                 let condition = Expect::parse(rest)?;
                 let is_keepable = can_be_kept(&condition);
                 let check = Check {
-                    condition: condition.in_format(self.format),
+                    condition,
                     feedback: Text::default(),
                     at,
                 };

@@ -9,7 +9,7 @@ mod target;
 
 pub use levels::{Chapter, LEVELS, Level, level_text};
 pub use moves::{Move, MoveKind, client_name};
-pub use target::{KeyChange, TARGET_FORMAT, TargetEvent};
+pub use target::{KeyChange, TargetEvent};
 
 use crate::{Check, Lesson, LessonLine, SourceLine, Text};
 

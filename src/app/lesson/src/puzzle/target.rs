@@ -3,9 +3,6 @@
 
 use std::fmt;
 
-/// The first lesson format with `target` lines.
-pub const TARGET_FORMAT: u32 = 7;
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KeyChange {
     pub key: Vec<u8>,

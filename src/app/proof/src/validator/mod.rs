@@ -5,6 +5,7 @@
 //! Errors carry the line number in the lesson file, as parse errors do.
 
 mod diagrams;
+mod numbers;
 mod puzzle_search;
 mod puzzles;
 mod tasks;
@@ -66,6 +67,7 @@ pub fn validate(lesson: &Lesson) -> Result<ValidationSummary, LessonError> {
         }
         check_idling_completes_nothing(lesson)?;
         check_tasks(lesson)?;
+        numbers::check_numbers(lesson)?;
     }
     let has_attempt = |should_pass| {
         let mut attempts = lesson

@@ -2,7 +2,7 @@
 //! that have no effect. Such a lesson still works, so these are warnings rather than errors.
 
 use super::{STEP_COMPLETION_TIMEOUT, advance_by, run_command};
-use lesson::{Counter, Expect, Lesson, LessonLine, Step, puzzle::Chapter};
+use lesson::{Expect, Lesson, LessonLine, Step, puzzle::Chapter};
 use session::{
     Session, play,
     script::{SettingProblem, usable_settings},
@@ -19,10 +19,10 @@ sentences! {
     Echo(line: usize)
         "Line {line}: a student can pass this check with `echo`. For homework, add a condition on the cluster to it, such as `and stopped infra1`.",
         "第 {line} 行：学生用 `echo` 就能通过这项检查。如果用作作业，请加上针对集群的条件，例如 `and stopped infra1`。";
-    LiteralNumber(line: usize, placeholder: String)
-        "Line {line}: an extra write would make this number wrong, so the app will undo a student's extra writes. Write `{placeholder}` instead.",
-        "第 {line} 行：多一次写入这个数字就不对了，所以应用会撤销学生额外的写入。请改写成 `{placeholder}`。";
     Setting(line: usize, problem: SettingProblem) [line, problem] "Line {line}: {problem}.", "第 {line} 行：{problem}。";
+    Microseconds(line: usize, setting: String)
+        "Line {line}: a duration has no unit, so it is read as `{setting}`. Add a unit such as `ms`.",
+        "第 {line} 行：时长没有单位，所以按 `{setting}` 处理。请加上 `ms` 之类的单位。";
     Token(line: usize)
         "Line {line}: `token` has no effect, because the cluster token identifies the lesson. Use `seed` to vary the cluster.",
         "第 {line} 行：`token` 不起作用，因为集群 token 用来标识课程。要改变集群，请用 `seed`。";
@@ -49,36 +49,17 @@ pub fn find_ineffective_settings(lesson: &Lesson) -> Vec<WeakCheck> {
     let mut found: Vec<_> = problems
         .map(|problem| WeakCheck::Setting(line, problem))
         .collect();
+    let written = lesson.source.as_deref().unwrap_or_default();
+    let settings = lesson.world.split_whitespace();
+    let completed =
+        settings.filter(|setting| setting.ends_with("us") && !written.contains(setting));
+    found.extend(completed.map(|setting| WeakCheck::Microseconds(line, setting.to_owned())));
     found.extend(has("token=").then_some(WeakCheck::Token(line)));
     found.extend(
         (controls_timers && (has("election=") || has("campaigns=")))
             .then_some(WeakCheck::Timers(line)),
     );
     found
-}
-
-/// Suggests a placeholder for each revision or log index that a guided step mentions.
-fn find_literal_numbers(lesson: &Lesson) -> Vec<WeakCheck> {
-    let lines = (1..).zip(
-        lesson
-            .source
-            .iter()
-            .flat_map(|text| text.lines().map(str::trim)),
-    );
-    let steps = lines.skip_while(|(_, line)| *line != "step");
-    let guided = steps
-        .take_while(|(_, line)| !["task", "puzzle", "another way", "wrong way"].contains(line));
-    let suggest = |(at, line): (usize, &str)| {
-        let (counter, number) = *lesson::literal_numbers(line)
-            .first()
-            .filter(|_| !line.starts_with('#'))?;
-        let letter = if counter == Counter::Index { 'i' } else { 'r' };
-        Some(WeakCheck::LiteralNumber(
-            at,
-            format!("{{{letter}{number}}}"),
-        ))
-    };
-    guided.filter_map(suggest).collect()
 }
 
 /// Returns a command for each line of output that the condition looks for.
@@ -121,7 +102,6 @@ fn weak_checks_of_step(start: &Session, step: &Step) -> Vec<WeakCheck> {
 /// Tries each check of a valid lesson from the start of its step. A puzzle accepts only its own moves.
 pub fn find_weak_checks(lesson: &Lesson) -> Vec<WeakCheck> {
     let (mut found, mut previous) = (find_ineffective_settings(lesson), None);
-    found.extend(find_literal_numbers(lesson));
     for (index, step) in lesson
         .steps
         .iter()

@@ -286,7 +286,7 @@ impl CommandSplitter {
                 self.go_shells.push(name.clone());
                 Vec::new()
             }
-            input if input.lesson_edition().is_some() => Vec::new(),
+            input if crate::stored::homework::is_edition_marker(input) => Vec::new(),
             Input::File { path, bytes }
             | Input::Borrow(Borrowed {
                 path,

@@ -2,16 +2,16 @@
 
 use std::fmt;
 
-use super::{AssignmentId, Grade, Homework, RecordedGrade, earlier_formats, limits::MAX_SESSIONS};
+use super::{AssignmentId, Grade, Homework, RecordedGrade, limits::MAX_SESSIONS};
 use crate::{
     provenance::{checksum_of, is_valid_release},
     sheet::Submission,
+    stored::homework::{self as stored, VERSION},
 };
 use units::sentences;
 
-const HEADER: &str = "etcdscope homework";
-const VERSION: u32 = 4;
-pub(super) const CUSTOM_LESSON: &str = "custom";
+pub(crate) const HEADER: &str = "etcdscope homework";
+pub(crate) const CUSTOM_LESSON: &str = "custom";
 
 /// Stands for the line at the same place in the first session. Each session of a custom lesson contains its
 /// text, which the file would otherwise repeat for every task.
@@ -52,20 +52,19 @@ pub fn is_homework(text: &str) -> bool {
 struct Parser<'a> {
     homework: Homework,
     lesson: Option<&'a str>,
-    edition: Option<u32>,
     release: Option<&'a str>,
     grade: Grade,
     sessions: Vec<Vec<&'a str>>,
     checksum: Option<&'a str>,
 }
 
-fn set_once<T>(slot: &mut Option<T>, value: T) -> Option<()> {
+pub(crate) fn set_once<T>(slot: &mut Option<T>, value: T) -> Option<()> {
     slot.replace(value).is_none().then_some(())
 }
 
 impl<'a> Parser<'a> {
-    /// Returns `None` if the line is not valid in this version.
-    fn parse_line(&mut self, version: u32, line: &'a str) -> Option<()> {
+    /// Returns `None` if the line is not valid.
+    fn parse_line(&mut self, line: &'a str) -> Option<()> {
         let (keyword, rest) = line.split_once(' ').unwrap_or((line, ""));
         let homework = &mut self.homework;
         match keyword {
@@ -74,10 +73,8 @@ impl<'a> Parser<'a> {
                 rest.clone_into(&mut homework.student);
             }
             "lesson" if is_valid_lesson_name(rest) => set_once(&mut self.lesson, rest)?,
-            "edition" if version > 1 => set_once(&mut self.edition, rest.parse().ok()?)?,
             "answer" => homework.answers.push(parse_answer(rest)?),
             "checksum" => set_once(&mut self.checksum, rest)?,
-            _ if version < VERSION => return None,
             "release" if is_valid_release(rest) => set_once(&mut self.release, rest)?,
             "student-id" if is_valid_name(rest) => rest.clone_into(&mut homework.student_id),
             "assignment" => homework.assignment = Some(AssignmentId::parse(rest)?),
@@ -94,26 +91,20 @@ impl<'a> Parser<'a> {
         Some(())
     }
 
-    fn finish(self, version: u32) -> Result<Homework, HomeworkError> {
+    fn finish(self) -> Result<Homework, HomeworkError> {
         let mut homework = self.homework;
         if homework.student.is_empty() {
             return Err(HomeworkError::Missing("name"));
         }
         let lesson = self.lesson.ok_or(HomeworkError::Missing("lesson"))?;
         let checksum = self.checksum.ok_or(HomeworkError::Missing("checksum"))?;
-        let edition = self.edition.ok_or(HomeworkError::Missing("edition"));
         homework.lesson = (lesson != CUSTOM_LESSON).then(|| lesson.to_owned());
         homework.scripts =
             Vec::from_iter(self.sessions.iter().map(|lines| lines.join("\n") + "\n"));
-        if version < VERSION {
-            let edition = (version > 1).then_some(edition).transpose()?;
-            return earlier_formats::upgrade(homework, edition, checksum);
-        }
         if homework.scripts.is_empty() {
             return Err(HomeworkError::Missing("session"));
         }
         let release = self.release.ok_or(HomeworkError::Missing("release"))?;
-        homework.edition = edition?;
         homework.recorded = Some(RecordedGrade {
             release: release.to_owned(),
             grade: self.grade,
@@ -136,18 +127,17 @@ impl Homework {
         let lines = (1..).zip(text.lines().map(str::trim));
         let mut lines = lines.filter(|(_, line)| !line.is_empty());
         let header = lines.next().and_then(|(_, line)| line.strip_prefix(HEADER));
-        let version = header.ok_or(HomeworkError::NotHomework)?.trim().parse();
-        let Ok(version @ 1..=VERSION) = version else {
-            return Err(HomeworkError::UnsupportedVersion);
-        };
+        let version = header.ok_or(HomeworkError::NotHomework)?;
+        if let Some(homework) = stored::parse_earlier(version.trim(), &mut lines)? {
+            return Ok(homework);
+        }
         let mut parser = Parser::default();
-        parser.sessions.extend((version < VERSION).then(Vec::new));
         for (number, line) in lines {
             parser
-                .parse_line(version, line)
+                .parse_line(line)
                 .ok_or(HomeworkError::InvalidLine(number))?;
         }
-        parser.finish(version)
+        parser.finish()
     }
 
     /// Returns the text above the checksum line.
@@ -166,7 +156,7 @@ impl Homework {
                 Some(self.student_id.clone()).filter(|id| !id.is_empty()),
             ),
             ("lesson", Some(lesson.to_owned())),
-            ("edition", Some(self.edition.to_string())),
+            ("edition", self.edition.map(|edition| edition.to_string())),
             ("assignment", self.assignment.map(|id| id.to_string())),
             ("attempt", self.attempt_id.map(|id| format!("{id:016x}"))),
             ("hints", self.hints.map(|count| count.to_string())),
@@ -211,17 +201,17 @@ impl fmt::Display for Homework {
     }
 }
 
-fn is_valid_name(name: &str) -> bool {
+pub(crate) fn is_valid_name(name: &str) -> bool {
     (1..=Submission::NAME_MAX).contains(&name.chars().count()) && !name.contains(char::is_control)
 }
 
 /// The name becomes part of a URL and of a file path.
-fn is_valid_lesson_name(name: &str) -> bool {
+pub(crate) fn is_valid_lesson_name(name: &str) -> bool {
     let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
     (1..=64).contains(&name.len()) && name.bytes().all(is_allowed)
 }
 
-fn parse_answer(text: &str) -> Option<(usize, usize)> {
+pub(crate) fn parse_answer(text: &str) -> Option<(usize, usize)> {
     let index = |number: &str| number.trim().parse::<usize>().ok()?.checked_sub(1);
     let (step, choice) = text.split_once(' ')?;
     Some((index(step)?, index(choice)?))

@@ -32,6 +32,8 @@ pub struct Grade {
     pub tasks_solved: Vec<bool>,
     /// The goals of the tasks that were begun but not solved, and whether each is met.
     pub open_goals: Vec<(Text, bool)>,
+    /// The points of an earlier release's homework that a replay can neither confirm nor rule out.
+    pub doubtful_points: usize,
 }
 
 impl Grade {
@@ -68,6 +70,7 @@ impl Grade {
             open_goals: Vec::from_iter(unsolved.flat_map(|(task, _)| goals(sessions, task))),
             steps_done: [guided_steps_done(&ends, &lesson), tasks_solved.clone()].concat(),
             tasks_solved,
+            doubtful_points: 0,
         })
     }
 
@@ -104,6 +107,7 @@ impl Grade {
                 self.open_goals.push((text(others), is_met));
             }
             "zh" => rest.clone_into(&mut self.last_text().zh),
+            "doubtful" => self.doubtful_points = rest.parse().ok()?,
             "steps" => self.steps_done = flags(rest)?,
             "tasks" => self.tasks_solved = flags(rest)?,
             _ => return None,
@@ -143,6 +147,9 @@ impl fmt::Display for Grade {
         if let Some(id) = self.content_id {
             writeln!(f, "content {id:016x}")?;
         }
+        if self.doubtful_points > 0 {
+            writeln!(f, "doubtful {}", self.doubtful_points)?;
+        }
         for (keyword, flags) in [("steps", &self.steps_done), ("tasks", &self.tasks_solved)] {
             let digits = flags.iter().map(|flag| if *flag { '1' } else { '0' });
             if !flags.is_empty() {
@@ -164,7 +171,7 @@ fn plain(text: &Text) -> Text {
     }
 }
 
-fn playhead_and_branch_ends(session: &Session) -> impl Iterator<Item = Session> {
+pub(crate) fn playhead_and_branch_ends(session: &Session) -> impl Iterator<Item = Session> {
     let others = (0..session.branches.len())
         .filter(|branch| *branch != session.current_branch || session.is_in_past());
     std::iter::once(session.clone())

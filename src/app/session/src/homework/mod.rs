@@ -4,11 +4,10 @@
 //! The text format is documented in `src/app/session/README.md`.
 
 mod assignment;
-mod earlier_formats;
-mod format;
-mod grade;
+pub(crate) mod format;
+pub(crate) mod grade;
 mod limits;
-mod puzzle;
+pub(crate) mod puzzle;
 mod replay;
 mod review;
 
@@ -32,8 +31,8 @@ use lesson::Lesson;
 pub struct Homework {
     /// The name of a built-in lesson. `None` for a custom lesson, whose text is in the sessions.
     pub lesson: Option<String>,
-    /// The edition of the lesson that the student worked through.
-    pub edition: u32,
+    /// Selects the grading key of homework that holds no result. See [`crate::stored::homework`].
+    pub edition: Option<u32>,
     /// `None` if the student's link had no ID.
     pub assignment: Option<AssignmentId>,
     pub student: String,
@@ -51,7 +50,7 @@ pub struct Homework {
     pub answers: Vec<(usize, usize)>,
     /// The student's sessions.
     pub scripts: Vec<String>,
-    /// `None` in formats 1 to 3.
+    /// `None` in homework of an earlier format.
     pub recorded: Option<RecordedGrade>,
     /// Whether the text was changed after the app saved it.
     pub is_edited: bool,
@@ -83,7 +82,6 @@ impl Homework {
         };
         Some(Self {
             lesson: name,
-            edition: first.lesson_edition(),
             scripts: sessions
                 .iter()
                 .map(script_to_hand_in)

@@ -25,8 +25,16 @@ pub fn puzzle_session(text: &str, moves: &str) -> Option<Session> {
     Some(session)
 }
 
+/// Returns the tab-separated moves in a [`puzzle_session`].
+pub(crate) fn puzzle_moves(session: &Session) -> bytes::Bytes {
+    session
+        .files()
+        .read(MOVES_FILE.as_bytes())
+        .unwrap_or_default()
+}
+
 /// Returns `None` if the lesson is not a puzzle.
-pub(super) fn replay_puzzle(session: &Session, lesson: &Lesson) -> Option<Game> {
+pub(crate) fn replay_puzzle(session: &Session, lesson: &Lesson) -> Option<Game> {
     let (puzzle, file) = (
         lesson.puzzle()?,
         session.files().read(MOVES_FILE.as_bytes()).ok()?,

@@ -44,7 +44,7 @@ pub fn awaited(session: &Session, step: &Step, ran: &[Option<ExecutedCommand>]) 
         {
             Expect::Expired { .. } => Awaited::Expiry,
             Expect::Led { .. } => Awaited::Election,
-            expect if expect.is_reached() => Awaited::Hop,
+            Expect::Reached(..) => Awaited::Hop,
             Expect::Printed(_) => Awaited::Output,
             _ => Awaited::Cluster,
         },

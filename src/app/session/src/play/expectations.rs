@@ -109,30 +109,12 @@ pub(super) fn combine(
     result
 }
 
-fn evaluate_revised(session: &Session, condition: &Expect) -> Result<bool, Discarded> {
-    match condition {
-        Expect::State(condition) => super::state::evaluate(session, condition),
-        Expect::History(condition) => super::history::evaluate(session, condition),
-        Expect::Reached(hop, key, value) => session.write_has_reached(*hop, key, value),
-        Expect::Unmet(pattern) => {
-            let keys = &session.scene.failed_comparisons;
-            match keys.iter().any(|key| matches_wildcard(key, pattern)) {
-                false if keys.len() >= MAX_FAILED_COMPARISONS => Err(Discarded::Requests),
-                is_found => Ok(is_found),
-            }
-        }
-        _ => evaluate(session, condition),
-    }
-}
-
-/// Returns whether `expect` is met at the current playhead. Only conditions of lesson format 6 or later
-/// can fail.
+/// Returns whether `expect` is met at the current playhead. Fails if the session has discarded the evidence.
 pub(crate) fn evaluate(session: &Session, expect: &Expect) -> Result<bool, Discarded> {
     let history = SceneHistory {
         scene: &session.scene,
     };
     Ok(match expect {
-        Expect::Revised(condition) => evaluate_revised(session, condition)?,
         Expect::Put {
             key,
             value,
@@ -193,20 +175,23 @@ pub(crate) fn evaluate(session: &Session, expect: &Expect) -> Result<bool, Disca
         Expect::Compacted(revision) => history.latest_state().is_some_and(|state| {
             u64::try_from(state.store.compacted()).is_ok_and(|number| number >= *revision)
         }),
-        Expect::Unmet(key) => {
-            let mut exchanges = session.scene.exchanges.values();
-            exchanges.any(|exchange| exchange.is_failed_txn_on(|text| matches_wildcard(text, key)))
+        Expect::Unmet(pattern) => {
+            let keys = &session.scene.failed_comparisons;
+            match keys.iter().any(|key| matches_wildcard(key, pattern)) {
+                false if keys.len() >= MAX_FAILED_COMPARISONS => return Err(Discarded::Requests),
+                is_found => is_found,
+            }
         }
         Expect::Any(alternatives) => combine(
             true,
             alternatives.iter().map(|part| evaluate(session, part)),
         )?,
-        Expect::State(condition) => super::state::holds(session, condition),
-        Expect::History(condition) => super::history::holds(session, condition),
+        Expect::State(condition) => super::state::evaluate(session, condition)?,
+        Expect::History(condition) => super::history::evaluate(session, condition)?,
         Expect::Client(condition) => super::puzzle::client_condition_holds(session, condition),
         Expect::All(parts) => combine(false, parts.iter().map(|part| evaluate(session, part)))?,
         Expect::Not(negated) => !evaluate(session, negated)?,
-        Expect::Reached(hop, key, value) => session.put_has_reached(*hop, key, value),
+        Expect::Reached(hop, key, value) => session.write_has_reached(*hop, key, value)?,
         Expect::Printed(lines) => was_printed(&session.scene, Micros::ZERO, lines),
     })
 }

@@ -11,13 +11,7 @@ use lesson::Hop;
 use units::Micros;
 
 impl Session {
-    /// Returns whether the latest put of this key and value outside a transaction has reached `hop`.
-    pub(super) fn put_has_reached(&self, hop: Hop, key: &str, value: &str) -> bool {
-        let request = self.latest_request(|exchange| exchange.is_put_of(key, value));
-        request.is_some_and(|request| self.request_has_reached(request, hop))
-    }
-
-    /// Like [`Self::put_has_reached`], but for lesson format 6, which includes transactions.
+    /// Returns whether the latest put of this key and value, alone or in a transaction, has reached `hop`.
     pub(super) fn write_has_reached(
         &self,
         hop: Hop,

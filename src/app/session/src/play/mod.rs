@@ -13,7 +13,6 @@ mod awaited;
 mod demos;
 mod detour;
 mod draft;
-mod edition;
 mod expectations;
 mod highlights;
 mod history;
@@ -54,8 +53,8 @@ pub use progress::{
 };
 pub use rejected::find_rejected_command;
 pub use suggestions::{Reason, SuggestedCommand};
+pub(crate) use task::task_setup_inputs;
 pub use task::{TaskStatus, has_been_kept, set_up_task, task_status};
-pub(crate) use task::{is_uncheckable, task_setup_inputs};
 pub use typed::step_command_positions;
 pub use undo::{
     can_redo, can_undo, position_before_entry, redo, undid_several_commands, undo, undo_from_entry,

@@ -11,8 +11,8 @@ use crate::{
 };
 use ctl::job::Signal;
 use lesson::{
-    CUTS_STALL, FIGURES, LEASE, Lesson, LessonLine, Step, base_lesson_name, is_in_course,
-    matches_command, parse_head,
+    FIGURES, LEASE, Lesson, LessonLine, Step, base_lesson_name, is_in_course, matches_command,
+    parse_head, stored::current_name,
 };
 use sim::Config;
 use units::{Arrange, FileError, LeaseId, Micros, StateHash};
@@ -57,11 +57,9 @@ pub enum LessonSource {
 pub fn config(lesson: &Lesson) -> Result<sim::Config, String> {
     let settings = &lesson.world;
     // Links to this lesson predate the use of the lesson name as the cluster token.
-    if let Some(cuts @ ("" | CUTS_STALL | lesson::CUTS_DROP)) =
-        settings.strip_prefix("article").map(str::trim)
-    {
+    if let Some(cuts) = settings.strip_prefix("article") {
         return Ok(Config {
-            cuts_stall: cuts != lesson::CUTS_DROP,
+            cuts_stall: script::parse_config(cuts)?.cuts_stall,
             ..Config::tutorial_with_article_start_time()
         });
     }
@@ -83,7 +81,6 @@ fn is_article_cluster(config: &Config) -> bool {
 pub fn open(lesson: &Lesson) -> Result<Session, Refusal> {
     let config = config(lesson).unwrap_or_else(|_| Config::tutorial());
     let mut session = create_session(lesson, config)?;
-    session.record_lesson_edition(lesson.edition())?;
     run_setup(&mut session, &lesson.prelude)?;
     Ok(session)
 }
@@ -288,8 +285,8 @@ impl Session {
         if is_article_cluster(config) {
             return Some(LessonSource::Course("article".to_owned()));
         }
-        let is_built_in = is_in_course(&config.token);
-        is_built_in.then(|| LessonSource::Course(config.token.clone()))
+        let name = current_name(&config.token);
+        is_in_course(name).then(|| LessonSource::Course(name.to_owned()))
     }
 
     /// Returns whether this session runs a lesson about the Raft paper, with its rule enabled or

@@ -11,7 +11,7 @@ use lesson::{MemberRole, StateCondition};
 use raft::Role;
 use sim::{Delay, MembershipState, TRACKED_REDIS_KEYS};
 
-pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
+pub(super) fn evaluate(session: &Session, condition: &StateCondition) -> Result<bool, Discarded> {
     let Cluster {
         members, messages, ..
     } = session.cluster();
@@ -23,17 +23,17 @@ pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
     };
     let world = session.world();
     let leader = || world.node(world.leader()?);
-    let redis_write = |key: &str| {
-        let mut writes = session.etcd_redis_comparison()?.redis.promises.into_iter();
-        writes.find(|write| write.key == key)
+    let redis_write = |key: &str| match session.acknowledged_redis_write(key) {
+        None if world.acknowledged().count() >= TRACKED_REDIS_KEYS => Err(Discarded::RedisKeys),
+        write => Ok(write),
     };
-    match condition {
+    Ok(match condition {
         StateCondition::RedisAccepted(key, value) => {
-            redis_write(key).is_some_and(|write| has_value(&write, value))
+            redis_write(key)?.is_some_and(|write| has_value(&write, value))
         }
-        StateCondition::RedisLost(key) => redis_write(key).is_some_and(|write| write.is_lost()),
+        StateCondition::RedisLost(key) => redis_write(key)?.is_some_and(|write| write.is_lost()),
         StateCondition::RedisReplicated(key) => {
-            redis_write(key).is_some_and(|write| is_replicated(&write))
+            redis_write(key)?.is_some_and(|write| is_replicated(&write))
         }
         StateCondition::Leased(key) => newest_state(&session.scene)
             .and_then(|state| state.store.get(key.as_bytes()))
@@ -91,8 +91,8 @@ pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
                 && is_named(&members[message.to].name, to)
         }),
         StateCondition::Revoking => {
-            let leases = session.leases();
-            leases.heap.len() > leases.count
+            let node = world.node(session.best_informed_member());
+            node.is_some_and(|node| node.state().lessor.queue().len() > node.state().lessor.len())
         }
         StateCondition::Primary(name) => session.etcd_redis_comparison().is_some_and(|systems| {
             let mut machines = members.iter().zip(&systems.redis.machines);
@@ -118,7 +118,7 @@ pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
                 .filter_map(|lease| lease.expires);
             expiries.any(|expiry| expiry.since(session.now()).as_secs() == *seconds)
         }
-    }
+    })
 }
 
 fn pairs_with_prefix<'a>(session: &'a Session, prefix: &'a str) -> impl Iterator<Item = KeyValue> {
@@ -129,32 +129,6 @@ fn pairs_with_prefix<'a>(session: &'a Session, prefix: &'a str) -> impl Iterator
             keys.filter(move |key| key.starts_with(prefix.as_bytes()))
                 .filter_map(|key| state.store.get(key))
         })
-}
-
-/// Evaluates a condition of lesson format 6. It reads the simulation, where earlier formats read views
-/// that list only so many leases and keys.
-pub(super) fn evaluate(session: &Session, condition: &StateCondition) -> Result<bool, Discarded> {
-    let redis_write = |key: &str| {
-        let (write, world) = (session.acknowledged_redis_write(key), session.world());
-        match write {
-            None if world.acknowledged().count() >= TRACKED_REDIS_KEYS => Err(Discarded::RedisKeys),
-            write => Ok(write),
-        }
-    };
-    Ok(match condition {
-        StateCondition::RedisAccepted(key, value) => {
-            redis_write(key)?.is_some_and(|write| has_value(&write, value))
-        }
-        StateCondition::RedisLost(key) => redis_write(key)?.is_some_and(|write| write.is_lost()),
-        StateCondition::RedisReplicated(key) => {
-            redis_write(key)?.is_some_and(|write| is_replicated(&write))
-        }
-        StateCondition::Revoking => {
-            let node = session.world().node(session.best_informed_member());
-            node.is_some_and(|node| node.state().lessor.queue().len() > node.state().lessor.len())
-        }
-        _ => holds(session, condition),
-    })
 }
 
 fn has_value(write: &AcknowledgedWrite, value: &str) -> bool {

@@ -1,16 +1,11 @@
 //! Sets up a lesson's task, and evaluates the reader's attempt.
 //!
-//! The setup ends with an input that writes [`START_FILE`]. Like the edition, the start of a task
-//! therefore survives in every format that stores a session, and no command can change it.
+//! The setup ends with an input that writes [`START_FILE`]. The start of a task therefore
+//! survives in every format that stores a session, and no command can change it.
 
-use super::{
-    are_met,
-    expectations::{combine, evaluate},
-    has_happened,
-    progress::run_setup,
-};
+use super::{are_met, expectations::evaluate, has_happened, progress::run_setup};
 use crate::{Input, Position, Refusal, Session, analysis::newest_state};
-use lesson::{Expect, Step, Task, Text};
+use lesson::{Expect, Step, Task, Text, stored::current_task_step};
 
 /// Holds the index of the task's step, and the store's revision after the setup.
 const START_FILE: &str = ".lesson-task";
@@ -53,7 +48,7 @@ pub(super) fn task_start(session: &Session) -> Option<TaskStart> {
             .ok()?
             .split_once(' ')?;
         Some(TaskStart {
-            step: step.parse().ok()?,
+            step: current_task_step(&session.world().config().token, step.parse().ok()?),
             revision: revision.parse().ok()?,
             position: Position {
                 stamp: entry.stamp,
@@ -132,21 +127,6 @@ pub fn has_been_kept(session: &Session, condition: &Expect) -> bool {
         // Anything else denies an event, and events do not go away.
         _ => has_happened(session, condition),
     }
-}
-
-/// Returns whether it is unknown if the step is complete, because the session has discarded records
-/// that its conditions depend on.
-pub(crate) fn is_uncheckable(session: &Session, step: &Step) -> bool {
-    if step.task.is_some() && task_status(session, step).is_none() {
-        return false;
-    }
-    let rules = step.task.iter().flat_map(|task| &task.rules);
-    let conditions = step.expects.iter().chain(rules.map(|rule| &rule.condition));
-    combine(
-        false,
-        conditions.map(|condition| evaluate(session, condition)),
-    )
-    .is_err()
 }
 
 /// Returns `None` unless `step` is a task, and the session is in it.

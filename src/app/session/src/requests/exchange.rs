@@ -86,19 +86,8 @@ pub(crate) struct StartedProgram {
 pub(crate) type Exchanges = Map<(u64, u32), Arc<Exchange>>;
 
 impl Exchange {
-    pub(crate) fn is_put_of(&self, key: &str, value: &str) -> bool {
-        matches!(&self.request, ClientRequest::Call(Request::Put(put)) if put.key == key.as_bytes() && put.value == value.as_bytes())
-    }
-
     pub(crate) const fn is_answered_put(&self) -> bool {
         matches!(self.request, ClientRequest::Call(Request::Put(_))) && self.responded_at.is_some()
-    }
-
-    /// Returns whether this is a transaction whose comparisons failed, and which compared a key
-    /// that satisfies `matches_key`.
-    pub(crate) fn is_failed_txn_on(&self, matches_key: impl Fn(&str) -> bool) -> bool {
-        let mut compares = self.failed_comparisons().iter();
-        compares.any(|compare| matches_key(&String::from_utf8_lossy(&compare.key)))
     }
 
     /// Returns the comparisons of a transaction that took its failure branch, and otherwise none.
@@ -310,7 +299,8 @@ impl Scene {
             return;
         }
         let token = &self.world.config().token;
-        let is_lesson = token == CUSTOM_LESSON_FILE || lesson::is_in_course(token);
+        let is_lesson = token == CUSTOM_LESSON_FILE
+            || lesson::is_in_course(lesson::stored::current_name(token));
         if is_lesson
             && old.response.is_some()
             && self.earlier_exchanges.len() < MAX_EARLIER_EXCHANGES

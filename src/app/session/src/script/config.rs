@@ -3,9 +3,11 @@
 
 use super::token;
 use etcd::AutoCompaction;
-use lesson::{CUTS_DROP, CUTS_STALL};
 use sim::{Config, Delay, Delays, MACHINES_MAX, MEMBERS_MAX, MemberConfig, paper};
 use units::{Micros, Release, Term, excerpt, sentences};
+
+const CUTS_STALL: &str = "cuts=stall";
+const CUTS_DROP: &str = "cuts=drop";
 
 /// A mutable reference to one cluster setting, tagged with the setting's type.
 enum Setting<'a> {

@@ -3,7 +3,7 @@
 //!
 //! ```text
 //! etcdscope sheet 2
-//! release 0.2.0                           not in version 1
+//! release 0.2.0
 //! sheet leader
 //! name Ada Lovelace
 //! student-id 2027001                      optional
@@ -14,13 +14,16 @@
 //! | 31.200s $ etcdctl member list
 //! explanation They wait for a whole election timeout.
 //! | Then they vote.                       a continuation line of the explanation
-//! checksum 0123456789abcdef               not in version 1
+//! checksum 0123456789abcdef
 //! ```
 
 use std::fmt;
 
 use super::{Attempt, Measure, Outcome, Sheet};
-use crate::provenance::{RELEASE, checksum_of, is_valid_release};
+use crate::{
+    provenance::{RELEASE, checksum_of, is_valid_release},
+    stored::sheet as stored,
+};
 use units::sentences;
 
 /// The words on the first line of a submission, before the version number.
@@ -34,7 +37,7 @@ pub struct Submission {
     pub name: String,
     /// The ID that the student's school uses. Empty if the student gave none.
     pub student_id: String,
-    /// The release that measured the outcome. `None` in version 1, which has no student ID or checksum either.
+    /// The release that measured the outcome. `None` in the first format, which has no student ID or checksum either.
     pub release: Option<String>,
     /// The student's predictions, one for each quantity that must be predicted.
     pub predicted: Vec<u64>,
@@ -150,7 +153,7 @@ impl Submission {
         let mut lines = all.filter(|(_, line)| !line.trim().is_empty());
         let (first, line) = lines.next().unwrap_or((1, ""));
         let mut parser = SubmissionParser {
-            is_first_version: parse_version(line).map_err(at(first))? == 1,
+            names_release: parse_header(line).map_err(at(first))?,
             ..SubmissionParser::default()
         };
         for (number, line) in lines {
@@ -161,19 +164,17 @@ impl Submission {
 
     /// Returns the release that measured the outcome, unless this release can check it by running it again.
     pub fn other_release(&self) -> Option<&str> {
-        self.release
-            .as_deref()
+        Some(stored::measuring_release(self.release.as_deref()))
             .filter(|release| *release != RELEASE)
     }
 }
 
-fn parse_version(line: &str) -> Result<u32, SubmissionErrorKind> {
+/// Returns whether the sheet must name its release.
+fn parse_header(line: &str) -> Result<bool, SubmissionErrorKind> {
     let words: Vec<String> = line.split_whitespace().map(str::to_lowercase).collect();
     match words.as_slice() {
-        [a, b, version] if [a, b] == HEADER => match version.parse() {
-            Ok(known @ 1..=2) => Ok(known),
-            _ => Err(SubmissionErrorKind::Version(version.clone())),
-        },
+        [a, b, version] if [a, b] == HEADER => stored::names_release(version)
+            .ok_or_else(|| SubmissionErrorKind::Version(version.clone())),
         _ => Err(SubmissionErrorKind::NoSheet),
     }
 }
@@ -181,7 +182,7 @@ fn parse_version(line: &str) -> Result<u32, SubmissionErrorKind> {
 /// The fields of a submission that have been parsed so far.
 #[derive(Default)]
 struct SubmissionParser {
-    is_first_version: bool,
+    names_release: bool,
     release: Option<String>,
     student_id: Option<String>,
     checksum: Option<String>,
@@ -219,13 +220,13 @@ impl SubmissionParser {
                 Ok(())
             }
             "name" => set_once(&mut self.name, "name", parse_name(rest)?),
-            "student-id" if !self.is_first_version => {
+            "student-id" if self.names_release => {
                 set_once(&mut self.student_id, "student-id", parse_name(rest)?)
             }
-            "release" if !self.is_first_version && is_valid_release(rest) => {
+            "release" if self.names_release && is_valid_release(rest) => {
                 set_once(&mut self.release, "release", rest.to_owned())
             }
-            "checksum" if !self.is_first_version => {
+            "checksum" if self.names_release => {
                 set_once(&mut self.checksum, "checksum", rest.to_owned())
             }
             "predicted" => {
@@ -320,7 +321,7 @@ impl SubmissionParser {
             explanation,
             is_edited: false,
         };
-        if !self.is_first_version {
+        if self.names_release {
             if submission.release.is_none() {
                 return Err(SubmissionErrorKind::Missing("release"));
             }
@@ -379,9 +380,10 @@ impl fmt::Display for Body<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (Self(submission), [project, sheet]) = (self, HEADER);
         let single_line = |text| sanitize_text(text).replace('\n', " ");
-        match &submission.release {
-            Some(release) => writeln!(f, "{project} {sheet} 2\nrelease {release}")?,
-            None => writeln!(f, "{project} {sheet} 1")?,
+        let release = submission.release.as_deref();
+        writeln!(f, "{project} {sheet} {}", stored::version(release))?;
+        if let Some(release) = release {
+            writeln!(f, "release {release}")?;
         }
         let (sheet, id) = (submission.sheet, single_line(&submission.student_id));
         writeln!(f, "sheet {}", sheet.name())?;

@@ -125,7 +125,7 @@ impl FieldTerm {
             | Self::EmptyEntry => "election",
             Self::Learner | Self::MemberId | Self::ConfChange => "members",
             Self::Quorum | Self::Committed | Self::MsgApp | Self::MsgAppResp | Self::MsgProp => {
-                "quorum"
+                "core-elections"
             }
             Self::Applied
             | Self::Endpoint
@@ -148,7 +148,7 @@ impl FieldTerm {
             | Self::Version
             | Self::Tombstone
             | Self::Generation
-            | Self::Compaction => "revisions",
+            | Self::Compaction => "core-revisions",
             Self::Lease | Self::Ttl | Self::LeaseOverHttp => "leases",
             Self::Database | Self::Page | Self::FreePage | Self::Defragmentation => "space",
             Self::Synced | Self::Unsynced | Self::Victim | Self::Progress | Self::Watcher => {

@@ -10,7 +10,7 @@ use super::{
     rows::{Rows, RowsAction},
 };
 use crate::sheet::build_measure_request;
-use lesson::{current_edition, is_in_course};
+use lesson::{is_in_course, stored::current_name};
 use ui_base::{
     assets,
     platform::work::{Worker, WorkerMessage, WorkerRequest},
@@ -24,9 +24,11 @@ async fn build_request(row: &Row) -> Option<WorkerRequest> {
         }
         Work::Homework(homework) => Some(WorkerRequest::GradeHomework {
             submission: row.input.content.clone().ok()?,
-            lesson: match homework.lesson.as_deref().filter(|name| is_in_course(name)) {
-                Some(name) => assets::fetch_lesson_text(name, current_edition(name)).await?,
-                None => String::new(),
+            lesson: match homework.lesson.as_deref().zip(homework.lesson_file()) {
+                Some((name, file)) if is_in_course(current_name(name)) => {
+                    assets::fetch_lesson_file(&file).await?
+                }
+                _ => String::new(),
             },
             database: match assets::referenced_database(homework.scripts.first()?) {
                 Some(name) => assets::fetch_lesson_database(&name).await?,

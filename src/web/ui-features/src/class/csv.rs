@@ -182,7 +182,7 @@ mod tests {
                 sheet,
                 name: name.to_owned(),
                 student_id: String::new(),
-                release: None,
+                release: Some(session::provenance::RELEASE.to_owned()),
                 is_edited: false,
                 predicted: vec![predicted],
                 outcome: outcome(measured),

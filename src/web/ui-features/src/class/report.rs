@@ -64,7 +64,8 @@ fn version_id(row: &Row, entry: &Entry) -> u64 {
     hash.u64(entry.content_id.unwrap_or_default());
     if let Work::Homework(homework) = &*row.work {
         let name = homework.lesson.as_deref().unwrap_or_default();
-        hash.bytes(name.as_bytes()).u64(homework.edition.into());
+        hash.bytes(name.as_bytes())
+            .u64(homework.edition.unwrap_or_default().into());
     }
     hash.finish()
 }
@@ -233,7 +234,12 @@ impl<'a> Report<'a> {
                     .same_attempt_note(line.row, strings)
                     .or_else(|| name_warning(line.row))
                     .or_else(|| disputed.clone());
-                Some((line.row, note?))
+                let doubt = line
+                    .entry
+                    .warning()
+                    .map(|warning| strings.language.localize(&warning));
+                let notes = Vec::from_iter(doubt.into_iter().chain(note));
+                (!notes.is_empty()).then(|| (line.row, notes.join(strings.log().separator)))
             }));
         }
         let sheets = self.sheets.iter();

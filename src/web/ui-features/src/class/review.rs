@@ -35,8 +35,8 @@ async fn replay(Props { host, homework, .. }: Props) -> Option<Replayed> {
     for script in &homework.scripts {
         sessions.push(links::replay_in_background(&host.0, script).await?);
     }
-    let text = match &homework.lesson {
-        Some(name) => assets::fetch_lesson_text(name, homework.edition).await?,
+    let text = match homework.lesson_file() {
+        Some(file) => assets::fetch_lesson_file(&file).await?,
         None => String::new(),
     };
     let lesson = homework.lesson_of(&sessions, &text)?;

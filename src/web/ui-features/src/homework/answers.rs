@@ -1,21 +1,22 @@
 //! A student's attempt at one assignment, in browser storage. It holds all that is handed in, so the work
 //! counts whether or not its sessions are open.
 //!
-//! The record's name identifies the lesson, its edition and the assignment. The record is the version, `1`,
+//! The record's name identifies the lesson and the assignment. The record is the version, `1`,
 //! followed by one `STEP:CHOICE:LOCKED` word for each step that has an answer or is locked. Both numbers
 //! start at 0. Discarded answers leave the record `discarded`. Further keys, with a suffix, hold the rest.
 //!
 //! A session is homework only if it is bound to the current attempt. Any other session of the same lesson is
 //! practice.
 
-use super::{parts::earns_nothing, version::LessonVersion};
-use lesson::FIRST_EDITION;
+use super::{
+    parts::earns_nothing,
+    stored::{self, VERSION},
+};
 use session::{homework::AssignmentId, play::LessonSource};
 use ui_base::platform::storage::Key;
 use ui_host::host::{Host, SessionOrigin};
 use units::StateHash;
 
-const VERSION: &str = "1";
 const DISCARDED: &str = "discarded";
 
 /// Precedes the assignment's ID in a record's name and in a homework link. No lesson's name contains it.
@@ -42,15 +43,12 @@ struct Answer {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answers {
-    name: String,
+    pub(super) name: String,
     by_step: Vec<Answer>,
 }
 
-fn record_name(lesson: &LessonVersion, assignment: Option<AssignmentId>) -> String {
-    let name = match &lesson.source {
-        LessonSource::Course(name) if lesson.edition != FIRST_EDITION => {
-            format!("{name}.{}", lesson.edition)
-        }
+fn record_name(lesson: &LessonSource, assignment: Option<AssignmentId>) -> String {
+    let name = match lesson {
         LessonSource::Course(name) => name.clone(),
         LessonSource::Own(text) => {
             format!("{:016x}", StateHash::new().bytes(text.as_bytes()).finish())
@@ -68,7 +66,10 @@ pub fn is_blank_record(name: &str, text: &str) -> bool {
 
 impl Answers {
     /// Returns `None` if the student has not begun the assignment.
-    pub(crate) fn load(lesson: &LessonVersion, assignment: Option<AssignmentId>) -> Option<Self> {
+    pub(crate) fn load(lesson: &LessonSource, assignment: Option<AssignmentId>) -> Option<Self> {
+        if let (LessonSource::Course(name), None) = (lesson, assignment) {
+            stored::adopt_latest_edition(name);
+        }
         Self::load_record(record_name(lesson, assignment))
     }
 
@@ -79,7 +80,7 @@ impl Answers {
         Self::load_record(name.to_owned()).filter(|answers| answers.text(ATTEMPT_ID) == attempt)
     }
 
-    fn load_record(name: String) -> Option<Self> {
+    pub(super) fn load_record(name: String) -> Option<Self> {
         let text = Key::Homework(&name).text();
         let mut words = text.split(' ');
         words.next().filter(|version| *version == VERSION)?;
@@ -101,7 +102,7 @@ impl Answers {
     }
 
     /// Returns the student's attempt at an assignment, after starting one if there is none.
-    pub(crate) fn begin(lesson: &LessonVersion, assignment: Option<AssignmentId>) -> Self {
+    pub(crate) fn begin(lesson: &LessonSource, assignment: Option<AssignmentId>) -> Self {
         Self::load(lesson, assignment).unwrap_or_else(|| {
             let answers = Self {
                 name: record_name(lesson, assignment),
@@ -171,14 +172,18 @@ impl Answers {
     }
 
     fn delete_details(&self) {
-        let own = [ATTEMPT_ID, HINTS].map(str::to_owned);
-        for suffix in self.part_suffixes().into_iter().chain(own) {
+        let own = [ATTEMPT_ID, HINTS].into_iter().chain(stored::SUFFIXES);
+        for suffix in self
+            .part_suffixes()
+            .into_iter()
+            .chain(own.map(str::to_owned))
+        {
             Key::Homework(&(self.name.clone() + &suffix)).remove();
         }
     }
 
     /// Returns whether a custom lesson was ever homework in this browser.
-    pub(crate) fn was_assigned(lesson: &LessonVersion) -> bool {
+    pub(crate) fn was_assigned(lesson: &LessonSource) -> bool {
         !Key::Homework(&record_name(lesson, None))
             .suffixes()
             .is_empty()
@@ -188,6 +193,18 @@ impl Answers {
         self.by_step
             .resize(self.by_step.len().max(step + 1), Answer::default());
         &mut self.by_step[step]
+    }
+
+    /// Moves each answer to the step that `new_step` returns. Of several answers there, the first stays.
+    pub(super) fn move_answers(&mut self, new_step: impl Fn(usize) -> usize) {
+        for (step, answer) in std::mem::take(&mut self.by_step)
+            .into_iter()
+            .enumerate()
+            .rev()
+        {
+            *self.entry(new_step(step)) = answer;
+        }
+        self.save();
     }
 
     fn save(&self) {

@@ -6,7 +6,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::Answers;
+use super::{Answers, stored::retired_homework};
 use crate::{
     discard_button::DiscardButton,
     i18n::FeatureStrings as _,
@@ -18,6 +18,7 @@ use session::{
     Session,
     homework::{Homework, puzzle_session},
     sheet::Submission,
+    stored::homework::retired_lesson_file,
 };
 use ui_base::{
     components::{Button, Dialog, Field, Notice, Size, Target, Tone},
@@ -160,6 +161,7 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
                     <Notice tone={Tone::Danger}><p>{ strings.name_needed }</p></Notice>
                 } else {
                     { render_buttons(bar, &homework.clone().signed(name, &student_id)) }
+                    { for retired_homework(&bar.lesson.name).into_iter().map(|homework| render_retired(bar.words, homework.signed(name, &student_id))) }
                 }
             </>
         },
@@ -197,6 +199,21 @@ fn describe_result(homework: &Homework, words: &Strings) -> Option<String> {
         text += &(strings.hand_in_tasks)(count(&grade.tasks_solved), grade.tasks_solved.len());
     }
     Some(text)
+}
+
+fn render_retired(words: &Strings, homework: Homework) -> Html {
+    let strings = words.teaching();
+    let onclick = move |_| {
+        if let Some((lesson, text)) = homework.lesson.as_ref().zip(retired_lesson_file(&homework)) {
+            _ = browser::download_text(
+                &file_name_for(&homework.student, lesson, "homework"),
+                &text,
+            );
+        }
+    };
+    html! {
+        <Notice><div class="stack"><p>{ strings.retired_answers }</p><Button {onclick}>{ strings.save_retired_answers }</Button></div></Notice>
+    }
 }
 
 fn render_buttons(bar: &Props, homework: &Homework) -> Html {

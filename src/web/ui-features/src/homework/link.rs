@@ -1,7 +1,7 @@
 //! The link that opens a lesson as homework.
 //!
 //! The link is `?homework=NAME_ID` for a built-in lesson. For a custom lesson it is `?homework=custom_ID`,
-//! with the student's copy of the lesson in the fragment. `NAME.EDITION.STEP` assigns one task of a built-in
+//! with the student's copy of the lesson in the fragment. `NAME.STEP` assigns one task of a built-in
 //! lesson, as a custom lesson with only that step. All links to a lesson without an ID are one assignment, and
 //! `answers=hidden` keeps them from marking right answers.
 
@@ -15,8 +15,8 @@ use crate::{
 };
 use gradebook::AnswerKey;
 use lesson::{
-    CannotAssign, Lesson, current_edition, extract_task, is_in_course, student_copy,
-    without_solutions,
+    CannotAssign, Lesson, extract_task, is_in_course, lesson_file_name, stored::current_assignment,
+    student_copy, without_solutions,
 };
 use session::{
     homework::AssignmentId,
@@ -145,9 +145,7 @@ pub(crate) async fn assignment_link(
     };
     match (source, options.task) {
         (LessonSource::Course(name), None) => url(name),
-        (LessonSource::Course(name), Some(step)) => {
-            url(&format!("{name}.{}.{}", lesson.edition(), step + 1))
-        }
+        (LessonSource::Course(name), Some(step)) => url(&format!("{name}.{}", step + 1)),
         (LessonSource::Own(text), task) => {
             let link = with_lesson_text(url(CUSTOM_LESSON)?, &copy_for(id, text, task)?).await;
             link.ok_or(LinkError::Unavailable)
@@ -189,20 +187,19 @@ pub(crate) async fn assignment_in_url() -> Option<(LessonSource, Option<Assignme
         Some((name, id)) => (name, Some(AssignmentId::parse(id)?)),
         None => (value.as_str(), None),
     };
+    let name = current_assignment(name);
     let source = match name.split('.').collect::<Vec<_>>()[..] {
         [CUSTOM_LESSON] => LessonSource::Own(lesson_in_fragment().await?.ok()?),
-        [lesson, edition, step] => LessonSource::Own(built_in_task(lesson, edition, step).await?),
-        _ => is_in_course(name).then(|| LessonSource::Course(name.to_owned()))?,
+        [lesson, step] => LessonSource::Own(built_in_task(lesson, step).await?),
+        _ => is_in_course(&name).then(|| LessonSource::Course(name.clone()))?,
     };
     Some((source, id))
 }
 
 /// A student's record belongs to the exact text that this returns.
-async fn built_in_task(lesson: &str, edition: &str, step: &str) -> Option<String> {
-    let edition = edition.parse().ok().filter(|edition| {
-        is_in_course(lesson) && (1..=current_edition(lesson)).contains(edition)
-    })?;
-    let text = assets::fetch_lesson_text(lesson, edition).await?;
+async fn built_in_task(lesson: &str, step: &str) -> Option<String> {
+    is_in_course(lesson).then_some(())?;
+    let text = assets::fetch_lesson_file(&lesson_file_name(lesson)).await?;
     let task = extract_task(&text, step.parse::<usize>().ok()?.checked_sub(1)?)?;
     // The link holds no text, and a built-in solution is public. The player does not offer it in homework.
     match task.contains("\nprogram ") {

@@ -6,7 +6,7 @@ mod assign;
 mod hand_in;
 mod link;
 mod parts;
-pub mod version;
+mod stored;
 
 pub use answers::{Answers, is_blank_record};
 pub(crate) use assign::AssignButton;

@@ -8,18 +8,14 @@ use super::Answers;
 use lesson::Lesson;
 use session::{
     Session,
-    homework::{Grade, is_within_size_limit, script_to_hand_in},
+    homework::{is_within_size_limit, script_to_hand_in},
 };
 
-const PARTS: &str = ".parts";
+pub(super) const PARTS: &str = ".parts";
 const PART_SCRIPT: &str = ".part.";
 
 /// The value of [`PARTS`] until the student does something.
 const NO_PARTS: &str = "0:0";
-
-/// Release 0.1.0 kept only one session, the one with the most steps done, and that number.
-const SINGLE_SESSION: &str = ".session";
-const SINGLE_SESSION_STEPS: &str = ".steps";
 
 /// The session can't be handed in, because it is too long.
 pub(crate) struct OverLimit;
@@ -54,7 +50,6 @@ impl Answers {
     }
 
     pub(super) fn begin_parts(&self) {
-        // An attempt without this key is from release 0.1.0.
         self.set(PARTS, NO_PARTS);
     }
 
@@ -63,16 +58,15 @@ impl Answers {
             .parts()
             .into_iter()
             .map(|(part, _)| script_suffix(part));
-        let others = [PARTS, SINGLE_SESSION, SINGLE_SESSION_STEPS].map(str::to_owned);
-        scripts.chain(others).collect()
+        scripts.chain([PARTS.to_owned()]).collect()
     }
 
-    fn count_done(&self, part: usize) -> usize {
+    pub(super) fn count_done(&self, part: usize) -> usize {
         let found = self.parts().into_iter().find(|(other, _)| *other == part);
         found.map_or(0, |(_, done)| done)
     }
 
-    fn set_count_done(&self, part: usize, done: usize) {
+    pub(super) fn set_count_done(&self, part: usize, done: usize) {
         let mut parts = self.parts();
         parts.retain(|(other, _)| *other != part);
         parts.insert(
@@ -131,26 +125,5 @@ impl Answers {
             .filter(|(part, _)| Some(*part) != left_out);
         let scripts = parts.filter_map(|(part, _)| self.script(part));
         self.single_script().into_iter().chain(scripts).collect()
-    }
-
-    /// Whether the attempt is from release 0.1.0, and has not been opened since.
-    pub(crate) fn needs_upgrade(&self) -> bool {
-        self.text(PARTS).is_empty()
-    }
-
-    /// Returns the session that release 0.1.0 kept. It is handed in with the parts.
-    pub(crate) fn single_script(&self) -> Option<String> {
-        Some(self.text(SINGLE_SESSION)).filter(|script| !script.is_empty())
-    }
-
-    /// Marks the steps that are done in the replayed [`Self::single_script`].
-    pub(crate) fn upgrade(&self, lesson: &Lesson, single: Option<&Session>) {
-        self.begin_parts();
-        let grade = single.and_then(|session| Grade::of(std::slice::from_ref(session), lesson));
-        let steps_done = grade.unwrap_or_default().steps_done.into_iter();
-        for (step, _) in steps_done.enumerate().filter(|(_, is_done)| *is_done) {
-            let part = part_of(lesson, step);
-            self.set_count_done(part, self.count_done(part) + 1);
-        }
     }
 }

@@ -8,7 +8,6 @@ ui_base::texts! {
     about: fn(usize) -> String =
         |count| format!("{count} more lessons, in any order."),
         |count| format!("另有 {count} 节课，按需选学。");
-    merged: &'static str = "Earlier lessons, now part of others", "已并入其他课程的旧课";
     search: &'static str = "Search, or paste an error", "搜索，或粘贴报错信息";
     clear: &'static str = "Clear the search", "清空搜索";
     results: fn(usize) -> String =

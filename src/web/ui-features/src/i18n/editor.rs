@@ -9,7 +9,6 @@ ui_base::texts! {
         "本次会话中没有可以生成步骤的命令。请先在“自由练习”中运行几条。";
     saved: &'static str = "Autosaves to My work", "自动保存到“我的作品”";
     /// Takes the number of the lesson format.
-    set_format: fn(u32) -> String = |number| format!("Add “format {number}”"), |number| format!("加上 format {number}");
     passed: &'static str = "No errors. Every step works when its commands are run.", "没有错误，每一步都能用它的命令完成。";
     /// The label and the text of each example that a teacher can start from.
     examples: [(&'static str, &'static str); 2] =

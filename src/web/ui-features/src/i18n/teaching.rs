@@ -56,10 +56,10 @@ ui_base::texts! {
     no_link_on_slide: &'static str =
         "This exercise has no homework link. Open it in the editor, and choose “Assign as homework” to see why.",
         "这份练习无法生成作业链接。请在编辑器里打开它，点“布置为作业”查看原因。";
-    lesson_revised: &'static str = "This lesson has been revised.", "这一课已修订。";
-    lesson_merged: &'static str = "This lesson is now part of another.", "本课已并入另一节课。";
-    open_merged_lesson: &'static str = "Open it", "打开那一课";
-    start_new_edition: &'static str = "Start the new edition", "开始学习新版";
+    retired_answers: &'static str =
+        "You also have answers to an earlier lesson that this one has replaced. Hand them in too.",
+        "你还有一份旧课的答案，那一课已被本课取代。请一并提交。";
+    save_retired_answers: &'static str = "Save the earlier lesson’s file", "保存旧课的作业文件";
     broken_assignment: &'static str =
         "This homework link is incomplete or invalid. Copy the whole link, or ask your teacher for it again.",
         "作业链接不完整或无效。请复制完整的链接，或向老师重新索取。";

@@ -6,6 +6,7 @@
 use std::fmt;
 
 use article::ArticleChecker;
+use lesson::stored::current_name;
 use session::{
     Input, Session,
     play::{CUSTOM_LESSON_FILE, LessonSource},
@@ -74,8 +75,8 @@ impl Activity {
             "playground" => Self::Playground,
             "tour" => Self::Tour,
             "article" => Self::Article,
-            "lesson" => Self::Lesson(name.to_owned()),
-            "homework" => Self::Homework(name.to_owned()),
+            "lesson" => Self::Lesson(current_name(name).to_owned()),
+            "homework" => Self::Homework(current_name(name).to_owned()),
             "challenge" => Self::Challenge(name.to_owned()),
             "sheet" => Self::Sheet(name.to_owned()),
             _ => Self::Opened,

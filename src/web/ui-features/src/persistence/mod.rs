@@ -8,12 +8,12 @@
 mod autosave;
 pub mod database_copy;
 pub mod document;
-mod migration;
 pub(crate) mod restore;
+mod stored;
 
 pub use autosave::save_now;
-pub(crate) use migration::remove_old_sessions;
 pub(crate) use restore::{open_activity, open_session, retry_offered_session};
+pub(crate) use stored::remove_old_sessions;
 
 use wasm_bindgen_futures::spawn_local;
 
@@ -35,11 +35,11 @@ const UNTOUCHED_SESSION_LIFETIME_MS: u64 = 7 * 24 * 3_600_000;
 /// Restores this tab's sessions, opens the shared link in the URL if there is one, and starts autosaving.
 pub fn restore_and_start_autosave(host: &Host) {
     saved_work::migrate_drafts();
-    if migration::has_old_sessions() {
+    if stored::has_old_sessions() {
         host.set_restore_status(RestoreStatus::Restoring { percent: 0 });
         let host = host.clone();
         spawn_local(async move {
-            migration::migrate().await;
+            stored::migrate().await;
             sessions::reopen_startup_sessions().await;
             restore_at_startup(&host);
         });

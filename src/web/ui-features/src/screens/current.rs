@@ -3,7 +3,7 @@
 
 use super::{challenge, lecture::shared_lecture};
 use crate::{
-    homework::{Answers, version::LessonVersion, with_assignment_id},
+    homework::{Answers, with_assignment_id},
     share::SharedView,
     tab::{self, Tab},
 };
@@ -79,7 +79,7 @@ fn session_screen(host: &Host) -> Screen {
 /// Returns the screen of the lesson, article or challenge that the active session belongs to. A lesson
 /// with stages plays in the Tour tab instead.
 pub(super) fn activity_screen(host: &Host) -> Option<Screen> {
-    let Some(version) = host.read(LessonVersion::of) else {
+    let Some(source) = host.read(Session::lesson) else {
         return match host.read(ArticleChecker::article_text_of) {
             Some(_) => Some(Screen::Custom),
             None => host
@@ -87,10 +87,10 @@ pub(super) fn activity_screen(host: &Host) -> Option<Screen> {
                 .map(|task| Screen::Challenge(task.to_string())),
         };
     };
-    match &version.source {
+    match &source {
         LessonSource::Own(_) => {
             let is_staged =
-                || super::library::cached(&version).is_some_and(|lesson| lesson.has_stages());
+                || super::library::cached(&source).is_some_and(|lesson| lesson.has_stages());
             (!is_staged()).then_some(Screen::Custom)
         }
         LessonSource::Course(name) => Some(match Answers::of_session(host) {

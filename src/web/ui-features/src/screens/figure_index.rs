@@ -7,7 +7,7 @@ use super::{
     library,
     navigation::{Prepared, load_failed},
 };
-use crate::{homework::version::LessonVersion, i18n::FeatureStrings as _};
+use crate::i18n::FeatureStrings as _;
 use lesson::{FIGURES, Lesson, Step, is_in_course};
 use session::play::LessonSource;
 use ui_base::{
@@ -16,15 +16,15 @@ use ui_base::{
     platform::route::Screen,
 };
 
-fn versions() -> impl Iterator<Item = LessonVersion> {
+fn sources() -> impl Iterator<Item = LessonSource> {
     FIGURES
         .iter()
-        .map(|name| LessonVersion::current(LessonSource::Course((*name).to_owned())))
+        .map(|name| LessonSource::Course((*name).to_owned()))
 }
 
 pub(super) async fn prepare() -> Prepared {
-    for version in versions() {
-        library::load(&version).await.ok_or_else(load_failed)?;
+    for source in sources() {
+        library::load(&source).await.ok_or_else(load_failed)?;
     }
     Ok(Some(Screen::Figures))
 }
@@ -45,7 +45,7 @@ fn render_index(context: &Context) -> Html {
         <div class="lesson-body figures">
             <h2>{ strings.figures }</h2>
             <p>{ strings.figures_about }</p>
-            { for versions().filter_map(|version| library::cached(&version)).map(|lesson| render_index_entry(context, &lesson)) }
+            { for sources().filter_map(|source| library::cached(&source)).map(|lesson| render_index_entry(context, &lesson)) }
             <p><a href={format!("./paper/{}", context.words.errors.file_suffix)}>{ strings.printable }</a></p>
         </div>
     }

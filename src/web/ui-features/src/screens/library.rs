@@ -4,8 +4,9 @@ use std::{cell::RefCell, rc::Rc};
 
 use wasm_bindgen_futures::spawn_local;
 
-use crate::homework::version::LessonVersion;
-use lesson::{Lesson, LessonSummary, Track, base_lesson_name, lesson_summaries, parse};
+use lesson::{
+    Lesson, LessonSummary, Track, base_lesson_name, lesson_file_name, lesson_summaries, parse,
+};
 use session::play::{self, LessonSource};
 use ui_base::{assets, go, name_map::NameMap, platform::browser};
 use units::Arrange;
@@ -35,26 +36,26 @@ pub(super) fn summary(name: &str) -> Option<LessonSummary> {
 }
 
 /// Returns a lesson if that needs no download.
-pub(super) fn cached(version: &LessonVersion) -> Option<Rc<Lesson>> {
-    CACHE.with_borrow_mut(|cache| cache.get(version))
+pub(super) fn cached(source: &LessonSource) -> Option<Rc<Lesson>> {
+    CACHE.with_borrow_mut(|cache| cache.get(source))
 }
 
 /// Returns a lesson with the programs and the snapshot that its sessions need, and fetches those first if
 /// necessary.
-pub(super) async fn load(version: &LessonVersion) -> Option<Rc<Lesson>> {
-    let name = match (cached(version), &version.source) {
+pub(super) async fn load(source: &LessonSource) -> Option<Rc<Lesson>> {
+    let name = match (cached(source), source) {
         (None, LessonSource::Course(name)) => name,
         (Some(known), LessonSource::Own(text)) => {
             let mut lesson = Lesson::clone(&known);
             fetch_lesson_resources(&mut lesson).await.then_some(())?;
             CACHE.with_borrow_mut(|cache| cache.custom = Some((text.clone(), Rc::new(lesson))));
-            return cached(version);
+            return cached(source);
         }
         (known, _) => return known,
     };
-    let lesson = fetch_lesson(name, version.edition).await?;
+    let lesson = fetch_lesson(name).await?;
     CACHE.with_borrow_mut(|cache| cache.insert(lesson));
-    cached(version).inspect(|lesson| spawn_local(precompile_in_background(lesson.clone())))
+    cached(source).inspect(|lesson| spawn_local(precompile_in_background(lesson.clone())))
 }
 
 /// The lessons that have been loaded and parsed.
@@ -68,12 +69,9 @@ struct LessonCache {
 impl LessonCache {
     /// Returns a cached built-in lesson, or parses and caches a user-written one. Returns `None` if
     /// the lesson has not been fetched or doesn't parse.
-    fn get(&mut self, version: &LessonVersion) -> Option<Rc<Lesson>> {
-        match &version.source {
-            LessonSource::Course(name) => self
-                .built_in
-                .get(&cache_key(name, version.edition))
-                .cloned(),
+    fn get(&mut self, source: &LessonSource) -> Option<Rc<Lesson>> {
+        match source {
+            LessonSource::Course(name) => self.built_in.get(name).cloned(),
             LessonSource::Own(text) => {
                 if self
                     .custom
@@ -90,22 +88,16 @@ impl LessonCache {
 
     /// Adds a fetched built-in lesson to the cache.
     fn insert(&mut self, lesson: Lesson) {
-        let key = cache_key(&lesson.name, lesson.edition());
+        let key = lesson.name.clone();
         *self.built_in.entry(&key) = Rc::new(lesson);
     }
 }
 
-fn cache_key(name: &str, edition: u32) -> String {
-    format!("{name} {edition}")
-}
-
 /// Fetches and parses a built-in lesson, along with its programs and snapshot. Returns `None` if
 /// any of that fails.
-pub(super) async fn fetch_lesson(name: &str, edition: u32) -> Option<Lesson> {
-    let text = assets::fetch_lesson_text(name, edition).await?;
-    let mut lesson = parse(base_lesson_name(name), &text)
-        .ok()?
-        .with_edition(edition);
+pub(super) async fn fetch_lesson(name: &str) -> Option<Lesson> {
+    let text = assets::fetch_lesson_file(&lesson_file_name(name)).await?;
+    let mut lesson = parse(base_lesson_name(name), &text).ok()?;
     if lesson.name != name {
         lesson = lesson.with_rule_disabled();
     }

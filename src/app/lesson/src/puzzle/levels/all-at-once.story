@@ -1,4 +1,4 @@
-format 5
+format 9
 title en All at once
 title zh 一气呵成
 about en A transaction changes several keys in one revision.

@@ -1,4 +1,4 @@
-format 5
+format 9
 title en Forget the password
 title zh 忘掉旧密码
 about en Compaction drops old history, but keeps each key’s value at that revision.

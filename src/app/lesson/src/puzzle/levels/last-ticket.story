@@ -1,4 +1,4 @@
-format 6
+format 9
 title en The last ticket
 title zh 最后一张票
 about en Check and write in one transaction, by comparing the mod revision.

@@ -1,4 +1,4 @@
-format 5
+format 9
 title en The night shift
 title zh 夜班
 about en Each put chooses its key’s lease anew.

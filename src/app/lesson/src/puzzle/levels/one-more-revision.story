@@ -1,4 +1,4 @@
-format 5
+format 9
 title en One more revision
 title zh 再来一个 revision
 about en Every put makes a revision, even if it writes the same value.

@@ -1,4 +1,4 @@
-format 5
+format 9
 title en Only scissors
 title zh 只有剪刀
 about en Every new leader writes an entry of its own.

@@ -83,7 +83,7 @@ pub(super) fn recorded_inputs(session: &Session) -> Vec<RecordedInput> {
                 endpoints.extend(inherited);
             }
             Input::OpenShell { .. } | Input::CloseShell { .. } | Input::Interrupt { .. } => {}
-            input if input.lesson_edition().is_some() => {}
+            input if crate::stored::homework::is_edition_marker(input) => {}
             Input::File { path, .. } => {
                 inputs.push(RecordedInput::Unsupported(format!("the file {path}")));
             }

@@ -12,7 +12,7 @@ use crate::{
     view::{LineKind, ShellState},
 };
 use commands::{RecordedInput, first_leader, recorded_inputs};
-use lesson::{CUTS_STALL, Expect, Lesson, LessonLine, Step};
+use lesson::{Expect, Lesson, LessonLine, Step, stored::FORMAT_LINE};
 use sim::Config;
 use units::Micros;
 
@@ -303,14 +303,14 @@ fn write_lesson(lesson: &Lesson, commands: &[DraftedCommand], in_chinese: bool) 
     };
     let has_effect = |command: &DraftedCommand| !command.expectations.is_empty();
     let last = commands.iter().rposition(has_effect)?;
-    let mut text = format!("title {title}\n");
-    text.insert_str(0, "format 8\n");
-    if !["", CUTS_STALL].contains(&lesson.world.as_str()) {
+    let mut text = format!("{FORMAT_LINE}\ntitle {title}\n");
+    if !lesson.world.is_empty() {
         text += &format!("world {}\n", lesson.world);
     }
     if let Some(line) = lesson.prelude.first() {
         text += &format!("\nprelude\n$ {}\n", line.text);
     }
+    let steps_start = text.len();
     for step in commands[..=last].split_inclusive(has_effect) {
         let main = step.last()?;
         text += &format!("\nstep\ntitle `{}`\n# say {say}\n", main.title);
@@ -329,5 +329,6 @@ fn write_lesson(lesson: &Lesson, commands: &[DraftedCommand], in_chinese: bool) 
             .iter()
             .map(|command| command.text.as_str()),
     );
-    Some(text)
+    let steps = text.split_off(steps_start);
+    Some(text + &lesson::with_placeholders(&steps))
 }

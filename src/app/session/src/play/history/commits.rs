@@ -6,8 +6,6 @@ use crate::{
     play::expectations::matches_wildcard,
     requests::exchange::Exchange,
 };
-use etcd::api::Request;
-use forms::ClientRequest;
 use sim::{Owner, Trail};
 
 impl History<'_> {
@@ -37,11 +35,6 @@ impl History<'_> {
     fn is_committed_put(&self, exchange: &Exchange, trail: &Trail, pattern: &str) -> bool {
         let is_match = |key: &[u8]| matches_wildcard(&String::from_utf8_lossy(key), pattern);
         let has_put = exchange.puts().iter().any(|put| is_match(&put.key));
-        if !self.is_revised {
-            return has_put
-                && trail.entry.is_some()
-                && matches!(exchange.request, ClientRequest::Call(Request::Put(_)));
-        }
         let Some(revision) = trail
             .revision
             .filter(|_| has_put && exchange.sent_at >= self.start.0)
@@ -76,12 +69,10 @@ impl History<'_> {
         })?;
         let is_missing = match put.revision {
             // `--force-new-cluster` replaces entries with others of the same term, so ask the store.
-            Some(revision) if self.is_revised && state.consistent_index() >= index => {
-                match state.origin(revision) {
-                    Some(origin) => origin.request != put.request,
-                    None => revision > state.store.revision(),
-                }
-            }
+            Some(revision) if state.consistent_index() >= index => match state.origin(revision) {
+                Some(origin) => origin.request != put.request,
+                None => revision > state.store.revision(),
+            },
             _ => index >= log.first_index() && log.term_at(index) != Some(term),
         };
         Some(election.at.stamp.time > put.applied? && is_missing)

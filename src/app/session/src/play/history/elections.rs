@@ -35,7 +35,7 @@ impl History<'_> {
         match voters_were_behind.peek() {
             _ if is_from_setup => Ok(false),
             Some(_) => Ok(voters_were_behind.all(|was_behind| was_behind)),
-            None if self.is_revised && cluster.members.len() > 1 => Err(Discarded::Votes),
+            None if cluster.members.len() > 1 => Err(Discarded::Votes),
             None => Ok(false),
         }
     }

@@ -76,7 +76,7 @@ impl History<'_> {
             &txn.success
         };
         Ok(notices_change
-            && (notices_deletion || version == 0 || !self.is_revised)
+            && (notices_deletion || version == 0)
             && !writes(other_branch, key.as_bytes()))
     }
 }

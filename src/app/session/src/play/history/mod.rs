@@ -1,7 +1,4 @@
 //! Evaluates conditions on how a change or an election came about.
-//!
-//! Lesson format 6 revised several of them: see `lesson::Expect::in_format`. Lessons of earlier formats
-//! must grade as they did, so both meanings are here.
 
 mod commits;
 mod elections;
@@ -25,14 +22,8 @@ use lesson::HistoryCondition;
 use sim::{Fault, Owner, ProcessFault};
 use units::Micros;
 
-/// Evaluates a condition of lesson formats 4 and 5.
-pub(super) fn holds(session: &Session, condition: &HistoryCondition) -> bool {
-    History::new(session, false).is_some_and(|history| history.evaluate(condition) == Ok(true))
-}
-
-/// Evaluates a condition of lesson format 6.
 pub(super) fn evaluate(session: &Session, condition: &HistoryCondition) -> Result<bool, Discarded> {
-    History::new(session, true).map_or(Ok(false), |history| history.evaluate(condition))
+    History::new(session).map_or(Ok(false), |history| history.evaluate(condition))
 }
 
 /// What has happened since a task's setup.
@@ -41,23 +32,19 @@ struct History<'a> {
     state: &'a State,
     /// The store's revision after the setup.
     since: u64,
-    /// The time and the number of inputs after the setup. Before format 6, both are zero.
+    /// The time and the number of inputs after the setup.
     start: (Micros, usize),
-    is_revised: bool,
 }
 
 impl<'a> History<'a> {
-    fn new(session: &'a Session, is_revised: bool) -> Option<Self> {
+    fn new(session: &'a Session) -> Option<Self> {
         let task = task_start(session);
-        let start = task
-            .filter(|_| is_revised)
-            .map(|task| (task.position.stamp.time, task.position.inputs));
+        let start = task.map(|task| (task.position.stamp.time, task.position.inputs));
         Some(Self {
             session,
             state: newest_state(&session.scene)?,
             since: task.map_or(0, |task| task.revision),
             start: start.unwrap_or_default(),
-            is_revised,
         })
     }
 
@@ -130,18 +117,16 @@ impl<'a> History<'a> {
             .take_while(|revision| *revision > self.since)
     }
 
-    /// Returns whether a request since the setup may no longer be stored. Formats before 6 ignore that.
+    /// Returns whether a request since the setup may no longer be stored.
     fn may_lack_requests(&self) -> bool {
         let lost_at = self.session.scene.newest_lost_at;
-        self.is_revised && lost_at > Micros::ZERO && lost_at >= self.start.0
+        lost_at > Micros::ZERO && lost_at >= self.start.0
     }
 
-    /// Returns the stored requests, the recent ones first. Formats before 6 see only those.
+    /// Returns the stored requests, the recent ones first.
     fn exchanges(&self) -> impl Iterator<Item = &'a Exchanges> + use<'a> {
         let scene = &self.session.scene;
-        [&scene.exchanges, &scene.earlier_exchanges]
-            .into_iter()
-            .take(1 + usize::from(self.is_revised))
+        [&scene.exchanges, &scene.earlier_exchanges].into_iter()
     }
 
     /// Returns the client request that made a revision, or `None` if no client did, as in a lease expiry.
@@ -155,7 +140,6 @@ impl<'a> History<'a> {
             Some(exchange) => Ok(Some(exchange)),
             // Reads, too, displace the simulator's record of a request.
             None if trail.is_none()
-                && self.is_revised
                 && self
                     .session
                     .world()

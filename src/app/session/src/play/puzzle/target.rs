@@ -13,13 +13,10 @@ use crate::{
 };
 use lesson::{
     CannotAssign, parse,
-    puzzle::{Chapter, KeyChange, TARGET_FORMAT, TargetEvent},
+    puzzle::{Chapter, KeyChange, TargetEvent},
     student_copy,
 };
 use units::{Arrange, LeaseId, golang};
-
-/// Later formats keep the meaning that conditions have in this one.
-const FIRST_FORMAT_WITH_REVISED_CONDITIONS: &str = "format 6";
 
 /// Like [`student_copy`], but first gives a history puzzle its `target` lines.
 ///
@@ -39,15 +36,7 @@ fn with_target(text: &str) -> Option<String> {
         .puzzle()
         .filter(|puzzle| puzzle.chapter() == Chapter::History && puzzle.target.is_empty())?;
     let game = open(text)?;
-    let has_conditions =
-        !game.step().expects.is_empty() || !game.step().task.as_ref()?.rules.is_empty();
-    let format = text
-        .lines()
-        .find(|line| line.trim().starts_with("format "))?;
-    if has_conditions && format.trim() < FIRST_FORMAT_WITH_REVISED_CONDITIONS {
-        return None;
-    }
-    let mut described = text.replacen(format, &format!("format {TARGET_FORMAT}"), 1);
+    let mut described = text.to_owned();
     let solved = game.with_lines(&game.step().lines).ok()?;
     for turn in 0..solved.turns.len() {
         for event in describe(solved.session_after(turn), solved.session_after(turn + 1)) {

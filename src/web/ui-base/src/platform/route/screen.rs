@@ -1,6 +1,7 @@
 //! The screens that have a URL, and their conversion to and from a [`Route`].
 
 use super::{LESSON_PREFIX, Mode, Param, Route};
+use lesson::stored::current_name;
 
 /// What the app shows. Stages and steps count from 0 here, and from 1 in a URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,6 +75,9 @@ impl Route {
         let lesson = |name: String| match name.as_str() {
             CUSTOM => Screen::Custom,
             FIGURES => Screen::Figures,
+            retired if current_name(retired) != retired => {
+                Screen::lesson(current_name(retired), None)
+            }
             _ => Screen::Lesson {
                 name,
                 step: self.index(Param::Goto),

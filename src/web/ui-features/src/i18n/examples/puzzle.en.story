@@ -1,4 +1,4 @@
-format 5
+format 9
 title Replace the leader
 
 step

@@ -1,4 +1,4 @@
-format 5
+format 9
 title 换掉 Leader
 
 step

@@ -110,7 +110,7 @@ fn next_lesson<'a>(catalog: &'a Catalog<'_>) -> Option<&'a LessonSummary> {
     let last = unfinished
         .clone()
         .find(|summary| Some(&summary.name) == catalog.done.last_opened());
-    last.or_else(|| unfinished.find(|summary| summary.is_listed()))
+    last.or_else(|| unfinished.next())
 }
 
 pub(super) fn render_continue_button(catalog: &Catalog<'_>) -> Option<Html> {

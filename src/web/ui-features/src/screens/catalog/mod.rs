@@ -148,8 +148,7 @@ fn render_catalog(catalog: &Catalog<'_>) -> Html {
     let electives = catalog
         .heads
         .iter()
-        .filter(|summary| summary.is_listed() && summary.track != Track::Core);
-    let merged = catalog.heads.iter().filter(|summary| !summary.is_listed());
+        .filter(|summary| summary.track != Track::Core);
     let (target, onclick) = link_to(host, Screen::Plan(String::new()));
     let has_request = catalog.search.results.is_some() || catalog.door.is_some();
     let foot = html! {
@@ -174,10 +173,6 @@ fn render_catalog(catalog: &Catalog<'_>) -> Html {
                 { section_title("electives", course.electives, &(strings.about)(electives.count())) }
                 if catalog.is_startup_complete { <div class="catalog__tracks">{ for render_sections(catalog) }</div> }
                 if catalog.door.is_some() { { course::render_course(catalog) } }
-                if catalog.is_startup_complete {
-                    { section_title("merged", strings.merged, "") }
-                    <ul class="catalog__merged">{ for merged.map(|summary| render_lesson_row(catalog, summary)) }</ul>
-                }
             }
         </Page>
     }
@@ -261,7 +256,7 @@ fn render_track(catalog: &Catalog<'_>, track: Track) -> Html {
         catalog
             .heads
             .iter()
-            .filter(|summary| summary.track == track && summary.is_listed())
+            .filter(|summary| summary.track == track)
     };
     let done = heads()
         .filter(|summary| catalog.done.completed_steps(summary) == summary.steps)

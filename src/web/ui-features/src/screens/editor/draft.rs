@@ -2,26 +2,14 @@
 
 use std::cell::RefCell;
 
-use crate::homework::{Answers, version::LessonVersion};
-use session::play::LessonSource;
+use crate::homework::Answers;
+use session::{Session, play::LessonSource};
 use ui_base::platform::storage::{Key, saved_work::WorkKind};
 use ui_host::host::Host;
-
-/// The key under which earlier versions saved the draft with a session's unsent input.
-const SESSION_DRAFT_KEY: &str = "lesson/text";
 
 thread_local! {
     /// The tab's storage may be blocked or full.
     static TEXT: RefCell<Option<String>> = const { RefCell::new(None) };
-}
-
-/// Moves a draft that an earlier version saved with the session into *My work*.
-pub(super) fn migrate_from_session(host: &Host) {
-    let old = host.drafts().borrow().get(SESSION_DRAFT_KEY).cloned();
-    if let Some(old) = old.filter(|text| !text.is_empty()) {
-        import(&old);
-        host.drafts().borrow_mut().remove(SESSION_DRAFT_KEY);
-    }
 }
 
 /// Returns the text that this tab had last, or else the latest saved draft.
@@ -51,9 +39,9 @@ pub(super) fn edit(old: &str, new: &str) {
 /// Returns the text of the open lesson if the user may edit it. A lesson from a link shows its
 /// answers in the editor, so only its author is offered that.
 pub(in crate::screens) fn editable_text(host: &Host) -> Option<String> {
-    let version = host.read(LessonVersion::of)?;
-    let is_received = host.is_foreign_session() || Answers::was_assigned(&version);
-    let LessonSource::Own(text) = version.source else {
+    let source = host.read(Session::lesson)?;
+    let is_received = host.is_foreign_session() || Answers::was_assigned(&source);
+    let LessonSource::Own(text) = source else {
         return None;
     };
     (!is_received || WorkKind::Draft.find(|draft| draft == text).is_some()).then_some(text)

@@ -4,6 +4,7 @@
 mod draft;
 mod preview;
 mod reference;
+mod stored;
 mod view;
 
 use std::{
@@ -22,7 +23,7 @@ use super::{
 };
 use crate::i18n::FeatureStrings as _;
 pub(super) use draft::editable_text;
-use lesson::{Lesson, LessonErrorKind, parse};
+use lesson::{Lesson, parse};
 use session::play;
 use ui_base::{
     drawing::memo::AlwaysEqual,
@@ -56,8 +57,6 @@ enum Validation {
 #[derive(Clone, Debug, Default, PartialEq)]
 struct EditorView {
     text: AttrValue,
-    /// The format that a keyword in the text needs, if the text names an earlier one.
-    needed_format: Option<u32>,
     validation: Validation,
     /// The weak checks of a draft that has passed, one per line, in English and Chinese.
     warnings: [String; 2],
@@ -82,7 +81,6 @@ struct EditorState {
 enum EditorAction {
     /// Starts another draft from this example.
     StartDraft(&'static str),
-    SetFormat(u32),
     Edit(String),
     /// Checks the draft, and opens the lesson if it passes.
     CheckAndOpen,
@@ -106,7 +104,7 @@ thread_local! {
 
 /// Makes sure that there is a draft: the session's commands, the stored text, or else a short template.
 pub(super) fn prepare(host: &Host, from_session: bool) -> Screen {
-    draft::migrate_from_session(host);
+    stored::migrate_from_session(host);
     if from_session {
         match host.read(|session| {
             session
@@ -131,7 +129,7 @@ pub(super) fn prepare(host: &Host, from_session: bool) -> Screen {
 
 /// Opens the editor with `text`. If `opens_lesson` is set, a valid lesson opens from there.
 pub(super) fn open_with(host: &Host, text: &str, opens_lesson: bool) {
-    draft::migrate_from_session(host);
+    stored::migrate_from_session(host);
     draft::import(text);
     ARRIVAL.set(if opens_lesson {
         Arrival::CheckAndOpen
@@ -154,15 +152,6 @@ pub(super) fn open_template(host: &Host) {
             from_session: false,
         },
     );
-}
-
-/// Returns the text with this number in its `format` line, which is added if it is missing.
-fn with_format(text: &str, format: u32) -> String {
-    let lines = text.split_inclusive('\n');
-    let others: String = lines
-        .filter(|line| !line.trim_start().starts_with("format "))
-        .collect();
-    format!("format {format}\n{others}")
 }
 
 #[component]
@@ -225,9 +214,6 @@ impl Controller {
         let text = self.state.borrow().view.text.clone();
         match action {
             EditorAction::StartDraft(text) => self.show_draft(text, false),
-            EditorAction::SetFormat(format) => {
-                self.update_draft(&text, &with_format(&text, format));
-            }
             EditorAction::Edit(edited) => self.update_draft(&text, &edited),
             EditorAction::CheckAndOpen => self.show_draft(&text, true),
             EditorAction::OpenUnchecked => {
@@ -282,14 +268,8 @@ impl Controller {
         self.cancel_check();
         let editor = &mut *self.state.borrow_mut();
         (editor.view.text, editor.view.validation) = (text.to_owned().into(), Validation::Outdated);
-        editor.view.needed_format = None;
-        match parse("lesson", text) {
-            Ok(lesson) => editor.view.lesson = Some(Rc::new(lesson)),
-            Err(error) => {
-                if let LessonErrorKind::NeedsFormat(format) = error.wrong {
-                    editor.view.needed_format = Some(format);
-                }
-            }
+        if let Ok(lesson) = parse("lesson", text) {
+            editor.view.lesson = Some(Rc::new(lesson));
         }
         editor.version
     }

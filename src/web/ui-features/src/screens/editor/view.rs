@@ -140,9 +140,6 @@ fn render_actions(props: &Props) -> Html {
             { for props.words.editor().examples.map(|(label, text)| html! {
                 <Button variant={Variant::Quiet} onclick={on_click(EditorAction::StartDraft(text))}>{ label }</Button>
             }) }
-            if let Some(format) = view.needed_format {
-                <Button onclick={on_click(EditorAction::SetFormat(format))}>{ (props.words.editor().set_format)(format) }</Button>
-            }
             if can_open_anyway {
                 <Button onclick={on_click(EditorAction::OpenUnchecked)}>{ strings.open_unvalidated }</Button>
             }

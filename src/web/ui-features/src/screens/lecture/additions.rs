@@ -153,9 +153,9 @@ fn list_choices(
     let built_in = |kind: &str, title: &str, terms: &str, part| {
         choice(&format!("{kind} · {title}"), terms, Some(part))
     };
-    let listed = || lessons.iter().filter(|lesson| lesson.is_listed());
+    let summaries = lessons.iter();
     let terms = |lesson: &LessonSummary| format!("{} {}", lesson.name, text(&lesson.about));
-    let lessons = listed().map(|lesson| {
+    let lessons = summaries.clone().map(|lesson| {
         built_in(
             strings.lesson,
             text(&lesson.title),
@@ -179,7 +179,7 @@ fn list_choices(
             format!("slide.3.{}", slide.name),
         )
     });
-    let homework = listed().map(|lesson| {
+    let homework = summaries.map(|lesson| {
         built_in(
             words.teaching().homework,
             text(&lesson.title),

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::{saved::NEW_LECTURE, texts::Texts};
+use super::texts::Texts;
 use crate::{i18n::FeatureStrings as _, presentation, screens::my_work::item::Item};
 use lesson::lecture::{LECTURES, Lecture};
 use ui_base::{
@@ -86,9 +86,10 @@ pub(in crate::screens) fn render_lecture_list(host: &Host, words: &Strings) -> H
 }
 
 pub(in crate::screens) fn render_new_lecture_button(host: &Host, words: &Strings) -> Html {
-    let plan = Route::current()
-        .without_presentation()
-        .with_screen(Mode::Learn, &Screen::Plan(NEW_LECTURE.to_owned()));
+    let plan = Route::current().without_presentation().with_screen(
+        Mode::Learn,
+        &Screen::Plan(lesson::stored::EMPTY_LECTURE.to_owned()),
+    );
     html! {
         <Button size={Size::Small} icon={Glyph::Plus} target={Target::Route(plan.to_string())} onclick={open_handler(host, plan.clone())}>
             { words.my_work().new_lecture }

@@ -4,7 +4,6 @@ use wasm_bindgen_futures::spawn_local;
 
 use super::{Place, demonstration, take_arrival};
 use crate::{
-    homework::version::LessonVersion,
     presentation::Direction,
     screens::{
         library,
@@ -30,25 +29,14 @@ pub(in crate::screens) async fn prepare_part(
     step: Option<usize>,
 ) -> Option<Prepared> {
     let place = Place::current().filter(|place| place.steps_of(lesson).is_some())?;
-    let Content::Lesson {
-        name,
-        edition,
-        steps,
-    } = place.content().clone()
-    else {
+    let Content::Lesson { name, steps } = place.content().clone() else {
         return None;
     };
-    let (version, arrival) = (
-        LessonVersion {
-            source: LessonSource::Course(name),
-            edition,
-        },
-        take_arrival(),
-    );
-    let Some(lesson) = library::load(&version).await else {
+    let (source, arrival) = (LessonSource::Course(name), take_arrival());
+    let Some(lesson) = library::load(&source).await else {
         return Some(Err(load_failed()));
     };
-    let is_same = |session: &Session| LessonVersion::of(session).as_ref() == Some(&version);
+    let is_same = |session: &Session| session.lesson().as_ref() == Some(&source);
     if arrival.is_none() && step.is_none() && switch_session(host, is_same, || None) {
         host.ensure_step_player(&lesson);
         return Some(Ok(None));
@@ -62,7 +50,7 @@ pub(in crate::screens) async fn prepare_part(
         })
         .min(lesson.steps.len() - 1);
     let session = if is_backward {
-        player::play_to_end_of_step(&lesson, &version.source, step)
+        player::play_to_end_of_step(&lesson, &source, step)
     } else {
         play::open_at_step(&lesson, step).ok()
     };
@@ -83,7 +71,7 @@ fn show_disposable(host: &Host, session: Option<Session>, lesson: &Lesson, step:
 
 /// Returns the screen that presents a draft. For one with an error, that is a slide that says so.
 pub(super) fn exercise_screen(text: &str) -> Screen {
-    match library::cached(&LessonVersion::current(LessonSource::Own(text.to_owned()))) {
+    match library::cached(&LessonSource::Own(text.to_owned())) {
         None => Screen::Slide,
         Some(lesson) if lesson.puzzle().is_some() => Screen::Puzzle(puzzle::custom_name(text)),
         Some(_) => Screen::Custom,

@@ -1,16 +1,16 @@
 //! Lectures in *My work*, and how a URL names them. A browser sends the query to the site's host, so the query
-//! has only a built-in lecture's name, or `3_NAME_end` with the name of a saved lecture.
+//! has only a built-in lecture's name, or a reference to a saved lecture.
 
 use crate::screens::{my_work::item::Item, navigation::words};
-use lesson::lecture::{LECTURES, Lecture, LectureError};
+use lesson::{
+    lecture::{LECTURES, Lecture, LectureError},
+    stored::{EMPTY_LECTURE, is_lecture_reference, lecture_reference, referenced_lecture},
+};
 use ui_base::platform::storage::saved_work::{Details, SavedWork, WorkKind};
-
-/// A lecture with one empty slide. It is saved at its first edit.
-pub(super) const NEW_LECTURE: &str = "1_text.2._end";
 
 /// Returns the saved lecture that a URL parameter refers to, if any.
 pub(super) fn referenced_item(value: &str) -> Option<SavedWork> {
-    let name = value.strip_prefix("3_")?.strip_suffix("_end")?.to_owned();
+    let name = referenced_lecture(value)?.to_owned();
     Some(SavedWork {
         kind: WorkKind::Lecture,
         name,
@@ -21,7 +21,7 @@ pub(super) fn referenced_item(value: &str) -> Option<SavedWork> {
 pub(super) fn text_of(value: &str) -> Result<String, LectureError> {
     match referenced_item(value) {
         Some(item) => item.load().ok_or(LectureError::NotSaved),
-        None if value.starts_with("3_") => Err(LectureError::Incomplete),
+        None if is_lecture_reference(value) => Err(LectureError::Incomplete),
         None => Ok(value.to_owned()),
     }
 }
@@ -33,11 +33,18 @@ pub(super) fn open(value: &str) -> Result<Lecture, LectureError> {
 /// Returns the URL parameter for a lecture's text, after saving it. A name, or a text that is no lecture, is
 /// returned as it is.
 pub(in crate::screens) fn url_value(text: &str) -> String {
-    let is_built_in = text == NEW_LECTURE || LECTURES.iter().any(|(name, _)| *name == text);
+    // A new lecture is saved at its first edit.
+    let is_built_in =
+        is_same(text, EMPTY_LECTURE) || LECTURES.iter().any(|(name, _)| *name == text);
     match is_built_in || Lecture::parse(text).is_err() {
         true => text.to_owned(),
-        false => format!("3_{}_end", add(text).name),
+        false => lecture_reference(&add(text).name),
     }
+}
+
+/// An earlier release wrote the same lecture with another text.
+fn is_same(one: &str, other: &str) -> bool {
+    Lecture::parse(one).is_ok_and(|one| Lecture::parse(other) == Ok(one))
 }
 
 fn title(item: &Item) -> String {
@@ -48,12 +55,12 @@ fn title(item: &Item) -> String {
 pub(super) fn other_version(text: &str) -> Option<Item> {
     let own = super::title_of(&Lecture::parse(text).ok()?, words())?;
     let mut saved = WorkKind::Lecture.list().into_iter().filter_map(Item::load);
-    saved.find(|item| item.contents != text && title(item) == own)
+    saved.find(|item| !is_same(&item.contents, text) && title(item) == own)
 }
 
 /// Saves a lecture. If its title is taken, it gets a number, so that the list has no twins.
 fn add(text: &str) -> SavedWork {
-    if let Some(same) = WorkKind::Lecture.find(|saved| saved == text) {
+    if let Some(same) = WorkKind::Lecture.find(|saved| is_same(saved, text)) {
         return same;
     }
     let (other, item) = (other_version(text), WorkKind::Lecture.add("", text));
@@ -78,7 +85,7 @@ fn add(text: &str) -> SavedWork {
 
 /// Replaces the saved lecture that has the text `old`, or else adds one. Returns the new URL parameter.
 pub(super) fn revise(old: &str, new: &str) -> String {
-    match WorkKind::Lecture.find(|saved| saved == old) {
+    match WorkKind::Lecture.find(|saved| is_same(saved, old)) {
         Some(item) => _ = item.save(new),
         None => drop(add(new)),
     }

@@ -16,7 +16,7 @@ use crate::{
     },
 };
 use lesson::{
-    Lesson, current_edition,
+    Lesson,
     lecture::{Content, Lecture, OwnPart},
 };
 use session::play::LessonSource;
@@ -57,10 +57,9 @@ pub(super) fn time_span(lecture: &Lecture, index: usize) -> String {
     )
 }
 
-fn lesson_version(content: &Content) -> Option<(&str, u32)> {
+fn lesson_name(content: &Content) -> Option<&str> {
     match content {
-        Content::Lesson { name, edition, .. } => Some((name, *edition)),
-        Content::Homework(name) => Some((name, current_edition(name))),
+        Content::Lesson { name, .. } | Content::Homework(name) => Some(name),
         _ => None,
     }
 }
@@ -74,7 +73,7 @@ impl Texts {
             _ => self
                 .lessons
                 .iter()
-                .find(|lesson| lesson_version(content) == Some((&lesson.name, lesson.edition()))),
+                .find(|lesson| lesson_name(content) == Some(&lesson.name)),
         }
     }
 
@@ -178,10 +177,10 @@ async fn fetch_missing(texts: &RefCell<Texts>, lecture: &Lecture) -> Option<()> 
         texts.borrow_mut().puzzles = puzzles;
     }
     for part in &lecture.parts {
-        let missing = lesson_version(&part.content)
-            .filter(|_| texts.borrow().lesson(&part.content).is_none());
-        if let Some((name, edition)) = missing {
-            let lesson = fetch_lesson(name, edition).await?;
+        let missing =
+            lesson_name(&part.content).filter(|_| texts.borrow().lesson(&part.content).is_none());
+        if let Some(name) = missing {
+            let lesson = fetch_lesson(name).await?;
             texts.borrow_mut().lessons.push(Arc::new(lesson));
         }
     }

@@ -1,12 +1,13 @@
 //! Exports work to one file, and imports it. The file has either everything, or what belongs to a student.
 //! `src/app/session/README.md` describes the format.
 
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{
     item::Item,
+    stored::{self, VERSION},
     student_records::{self, Record},
 };
 use crate::{
@@ -32,7 +33,6 @@ use ui_host::host::Host;
 use units::StateHash;
 
 const HEADER: &str = r#"{"etcdscope-work":"#;
-const VERSION: u64 = 2;
 const FILE_NAME: &str = "etcdscope-work.json";
 
 /// The size limit of a file to import.
@@ -118,12 +118,7 @@ impl Archive {
     }
 
     fn parse(text: &str) -> Option<Self> {
-        let mut json: Value = serde_json::from_str(text).ok()?;
-        match json["etcdscope-work"].as_u64()? {
-            1 => (json["records"], json["sessions"]) = (Map::new().into(), json!([])),
-            VERSION => {}
-            _ => return None,
-        }
+        let json = stored::upgrade(serde_json::from_str(text).ok()?)?;
         let text = |value: &Value| value.as_str().map(str::to_owned);
         let session = |json: &Value| {
             Some((
@@ -208,7 +203,7 @@ pub(super) async fn import(text: &str) -> Result<Imported, ImportError> {
     // Lectures come last, because the items that they refer to may have other names here.
     let (lectures, mut others): (Vec<Item>, Vec<Item>) =
         (archive.items.into_iter().rev()).partition(|item| item.work.kind == WorkKind::Lecture);
-    // In version 1, a session was a cluster like a lecture's demonstration.
+    // A cluster that no lecture uses as a demonstration is a session.
     let used: Vec<_> = lectures
         .iter()
         .flat_map(|item| lecture_items::items_in(&item.contents))

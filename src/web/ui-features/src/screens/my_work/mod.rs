@@ -5,6 +5,7 @@ pub(super) mod item;
 pub(super) mod next_student;
 mod row;
 pub(super) mod sessions;
+mod stored;
 mod student_records;
 
 use std::cell::RefCell;

@@ -7,7 +7,7 @@ use yew::functional::UseForceUpdateHandle;
 
 use super::{Focus, HINTS_REQUESTED, LessonState, sessions};
 use crate::{
-    homework::{Answers, HAND_IN_DIALOG_ID, version::LessonVersion},
+    homework::{Answers, HAND_IN_DIALOG_ID},
     presentation::Direction,
     screens::{editor, library, navigation},
 };
@@ -164,8 +164,8 @@ impl LessonController {
 
     /// Returns the open lesson and the index of its current step.
     pub(super) fn current_lesson_and_step(&self) -> Option<(Rc<Lesson>, usize)> {
-        let version = self.host.read(LessonVersion::of)?;
-        let lesson = library::cached(&version)?;
+        let source = self.host.read(Session::lesson)?;
+        let lesson = library::cached(&source)?;
         let step_index = self.state.borrow().progress.latest().current_step;
         (step_index < lesson.steps.len()).then_some((lesson, step_index))
     }

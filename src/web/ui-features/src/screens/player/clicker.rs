@@ -5,7 +5,7 @@ use super::{
     sessions::{Pass, new_session},
 };
 use crate::{
-    homework::{Answers, version::LessonVersion},
+    homework::Answers,
     presentation::Direction,
     screens::{lecture::Place, navigation},
 };
@@ -89,18 +89,18 @@ impl LessonController {
     }
 
     fn open_at_end_of_step(&self, lesson: &Lesson, step: usize) {
-        let version = self.host.read(LessonVersion::of);
+        let source = self.host.read(Session::lesson);
         let is_at_end = |session: &Session| {
             let has_run_all = play::step_command_positions(session, lesson, step).len()
                 == lesson.steps[step].lines.len();
-            LessonVersion::of(session) == version
+            session.lesson() == source
                 && has_run_all
                 && play::progress(session, lesson).get(step..step + 2) == Some(&[true, false])
                 && play::task_status(session, &lesson.steps[step + 1]).is_none()
         };
         let pass = Pass::current(&self.host, lesson);
         navigation::switch_session(&self.host, is_at_end, || {
-            play_to_end_of_step(lesson, &version.as_ref()?.source, step)
+            play_to_end_of_step(lesson, source.as_ref()?, step)
         });
         pass.adopt_active_session(&self.host, lesson);
         self.show_step(lesson, step);

@@ -5,7 +5,7 @@ use super::{
     sessions::{self, Pass},
 };
 use crate::{
-    homework::{self, Answers, part_of, version::LessonVersion},
+    homework::{self, Answers, part_of},
     i18n::FeatureStrings as _,
     presentation,
     screens::navigation::{self, Prepared, load_failed, words},
@@ -13,7 +13,7 @@ use crate::{
 use lesson::Lesson;
 use session::{
     homework::without_last_command,
-    play::{Progress, Standing},
+    play::{LessonSource, Progress, Standing},
 };
 use ui_base::platform::route::{Route, Screen};
 use ui_host::host::{Host, Session, SessionOrigin, links};
@@ -25,18 +25,17 @@ pub(in crate::screens) async fn prepare_homework(host: &Host) -> Prepared {
     let (source, id) = homework::assignment_in_url()
         .await
         .ok_or_else(broken_link)?;
-    let version = LessonVersion::for_homework(source, id);
-    let lesson = load_linked(&version, broken_link).await?;
-    let answers = Answers::begin(&version, id);
+    let lesson = load_linked(&source, broken_link).await?;
+    let answers = Answers::begin(&source, id);
     if hides_answers {
         answers.hide_right_answers();
     }
-    open_saved_sessions(host, &version.source, SessionOrigin::Homework).await;
+    open_saved_sessions(host, &source, SessionOrigin::Homework).await;
     if answers.needs_upgrade() {
-        open_saved_sessions(host, &version.source, SessionOrigin::Own).await;
+        open_saved_sessions(host, &source, SessionOrigin::Own).await;
         let single = replay_single_session(host, &answers).await?;
         answers.upgrade(&lesson, single.as_ref());
-        let is_lesson = |session: &Session| LessonVersion::of(session).as_ref() == Some(&version);
+        let is_lesson = |session: &Session| session.lesson().as_ref() == Some(&source);
         if navigation::switch_session(host, is_lesson, || single) && !sessions::is_in_a_pass(host) {
             answers.bind_session(host);
         }
@@ -45,7 +44,7 @@ pub(in crate::screens) async fn prepare_homework(host: &Host) -> Prepared {
         let done = answers.steps_done(&lesson);
         let step = done.iter().position(|is_done| !is_done);
         let step = step.unwrap_or(done.len() - 1);
-        open_part(host, &Pass::of_homework(answers), &lesson, &version, step).await?;
+        open_part(host, &Pass::of_homework(answers), &lesson, &source, step).await?;
     }
     open_player(host);
     Ok(None)
@@ -59,14 +58,14 @@ async fn replay_single_session(host: &Host, answers: &Answers) -> Result<Option<
     session.map(Some).ok_or_else(load_failed)
 }
 
-/// In release 0.1.0, every session of an assigned lesson was homework. Makes a restored one homework again.
-pub(super) async fn adopt_restored_session(host: &Host, version: &LessonVersion, lesson: &Lesson) {
+/// In earlier releases, every session of an assigned lesson was homework. Makes a restored one homework again.
+pub(super) async fn adopt_restored_session(host: &Host, source: &LessonSource, lesson: &Lesson) {
     let is_practice = sessions::is_in_a_pass(host)
         || host.is_foreign_session()
         || presentation::is_on()
         || matches!(Route::current().screen(), Screen::Lesson { .. });
     let answers =
-        Answers::load(version, None).filter(|answers| !is_practice && answers.needs_upgrade());
+        Answers::load(source, None).filter(|answers| !is_practice && answers.needs_upgrade());
     if let Some(answers) = answers {
         answers.bind_session(host);
         if let Ok(single) = replay_single_session(host, &answers).await {
@@ -80,7 +79,7 @@ pub(super) async fn open_part(
     host: &Host,
     pass: &Pass,
     lesson: &Lesson,
-    version: &LessonVersion,
+    source: &LessonSource,
     step: usize,
 ) -> Result<(), String> {
     if !pass.resume(host, lesson, step) {
@@ -90,7 +89,7 @@ pub(super) async fn open_part(
             .and_then(|answers| answers.script(part_of(lesson, step)));
         let session = match kept {
             Some(script) => links::replay_in_background(host, &script).await,
-            None => sessions::new_session(lesson, &version.source, step),
+            None => sessions::new_session(lesson, source, step),
         };
         pass.continue_in(host, lesson, Some(session.ok_or_else(load_failed)?));
     }
@@ -141,11 +140,11 @@ pub(super) fn keep_session(
 pub(super) fn refuse_last_command(
     host: &Host,
     lesson: &Lesson,
-    version: &LessonVersion,
+    source: &LessonSource,
     step: usize,
 ) {
     let earlier = host.read(without_last_command);
-    let session = earlier.or_else(|| sessions::new_session(lesson, &version.source, step));
+    let session = earlier.or_else(|| sessions::new_session(lesson, source, step));
     host.discard_queued_commands();
     Pass::current(host, lesson).continue_in(host, lesson, session);
     super::opening::show_step(host, lesson, step);

@@ -31,7 +31,7 @@ use super::{
     saved_progress::SavedProgress,
     session_local::SessionLocal,
 };
-use crate::homework::{Answers, version::LessonVersion};
+use crate::homework::Answers;
 use actions::{AutoplayPhase, LessonController};
 pub(super) use clicker::play_to_end_of_step;
 pub use detour::detour_note;
@@ -92,7 +92,7 @@ struct LessonState {
 /// The active session's lesson, if it has one.
 pub(super) struct ActiveLesson {
     controller: LessonController,
-    open: Option<(LessonVersion, Rc<Lesson>, Rc<Progress>)>,
+    open: Option<(LessonSource, Rc<Lesson>, Rc<Progress>)>,
 }
 
 /// Follows the active session's lesson. The console stays usable while a page covers the lesson, so progress,
@@ -125,7 +125,7 @@ pub(super) fn use_active_lesson(host: &Host) -> ActiveLesson {
 
 pub(super) fn render(context: &Context, ActiveLesson { controller, open }: ActiveLesson) -> Html {
     let host = &controller.host;
-    let Some((version, lesson, progress)) = open else {
+    let Some((source, lesson, progress)) = open else {
         return frame::render_loading(context);
     };
     let (state, answers, step) = (
@@ -156,7 +156,7 @@ pub(super) fn render(context: &Context, ActiveLesson { controller, open }: Activ
         shows: state.autoplay.is_some(),
         is_editable: editor::editable_text(host).is_some(),
         homework: answers,
-        version,
+        source,
         time: host.time_state(),
         act: AlwaysEqual(Callback::from(move |action| dispatcher.dispatch(action))),
     };
@@ -165,23 +165,23 @@ pub(super) fn render(context: &Context, ActiveLesson { controller, open }: Activ
 
 impl LessonController {
     /// Returns the session's lesson and the progress in it, or `None` until its player is open.
-    fn open_lesson(&self) -> Option<(LessonVersion, Rc<Lesson>, Rc<Progress>)> {
-        let version = self
+    fn open_lesson(&self) -> Option<(LessonSource, Rc<Lesson>, Rc<Progress>)> {
+        let source = self
             .host
             .player_step()
-            .and(self.host.read(LessonVersion::of))?;
+            .and(self.host.read(Session::lesson))?;
         let (lesson, tracker) = (
-            library::cached(&version)?,
+            library::cached(&source)?,
             &mut self.state.borrow_mut().progress,
         );
         let progress = tracker.refresh(&self.host, lesson.steps.len());
-        Some((version, tracker.renumbered().unwrap_or(lesson), progress))
+        Some((source, tracker.renumbered().unwrap_or(lesson), progress))
     }
 
     fn keep_homework(
         &self,
         answers: &Answers,
-        version: &LessonVersion,
+        source: &LessonSource,
         lesson: &Lesson,
         progress: &Rc<Progress>,
     ) {
@@ -193,12 +193,12 @@ impl LessonController {
         let now = Some((session_id, host.input_count(), period, progress.clone()));
         let has_changed = std::mem::replace(&mut self.state.borrow_mut().kept, now.clone()) != now;
         if has_changed && !homework::keep_session(host, answers, lesson, progress) {
-            let (host, version, step) = (host.clone(), version.clone(), progress.current_step);
+            let (host, source, step) = (host.clone(), source.clone(), progress.current_step);
             // The host is notifying its subscribers, so the session can't be switched yet.
             spawn_local(async move {
-                let lesson = library::load(&version).await;
+                let lesson = library::load(&source).await;
                 if let Some(lesson) = lesson.filter(|_| host.session_id() == session_id) {
-                    homework::refuse_last_command(&host, &lesson, &version, step);
+                    homework::refuse_last_command(&host, &lesson, &source, step);
                 }
             });
         }
@@ -207,12 +207,12 @@ impl LessonController {
     /// Stores the completed steps. For homework, also keeps the session, and locks the answers whose results can
     /// be seen.
     fn save_results(&self) {
-        let Some((version, lesson, progress)) = self.open_lesson() else {
+        let Some((source, lesson, progress)) = self.open_lesson() else {
             return;
         };
         let steps_done = match Answers::of_session(&self.host) {
             Some(mut answers) => {
-                self.keep_homework(&answers, &version, &lesson, &progress);
+                self.keep_homework(&answers, &source, &lesson, &progress);
                 homework::lock_revealed_answers(&mut answers, &lesson, &progress);
                 answers
                     .steps_done(&lesson)
@@ -227,15 +227,10 @@ impl LessonController {
                 .count(),
         };
         let saved = &mut self.state.borrow_mut().saved_progress;
-        if let LessonSource::Course(name) = &version.source
+        if let LessonSource::Course(name) = &source
             && let Some(summary) = library::summaries()
                 .iter()
                 .find(|summary| summary.name == *name)
-            // An earlier edition may have fewer steps, and finishing it also completes the lesson.
-            && let steps_done = match steps_done == lesson.steps.len() {
-                true => summary.steps,
-                false => steps_done,
-            }
             && !saved.is_recorded(summary, steps_done)
         {
             // Another browser tab may have saved progress meanwhile.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::{HINTS_REQUESTED, homework::adopt_restored_session, sessions::Pass};
 use crate::{
-    homework::{self, version::LessonVersion},
+    homework::{self},
     i18n::FeatureStrings as _,
     persistence::{
         self,
@@ -28,10 +28,10 @@ use ui_host::host::{Host, Session, SessionOrigin};
 
 /// Opens the player of the active session's lesson, if it has one.
 pub(in crate::screens) async fn prepare_active_lesson(host: &Host) -> Prepared {
-    if let Some(version) = host.read(LessonVersion::of) {
-        let lesson = library::load(&version).await.ok_or_else(load_failed)?;
-        open_saved_sessions(host, &version.source, host.origin()).await;
-        adopt_restored_session(host, &version, &lesson).await;
+    if let Some(source) = host.read(Session::lesson) {
+        let lesson = library::load(&source).await.ok_or_else(load_failed)?;
+        open_saved_sessions(host, &source, host.origin()).await;
+        adopt_restored_session(host, &source, &lesson).await;
         open_player(host);
     }
     Ok(None)
@@ -49,18 +49,18 @@ pub(super) async fn open_saved_sessions(host: &Host, source: &LessonSource, orig
 
 /// Loads the lesson that a link names. `invalid` returns the error for a custom lesson that doesn't parse.
 pub(super) async fn load_linked(
-    version: &LessonVersion,
+    source: &LessonSource,
     invalid: impl Fn() -> String,
 ) -> Result<Rc<Lesson>, String> {
-    if matches!(version.source, LessonSource::Own(_)) && library::cached(version).is_none() {
+    if matches!(source, LessonSource::Own(_)) && library::cached(source).is_none() {
         return Err(invalid());
     }
-    library::load(version).await.ok_or_else(load_failed)
+    library::load(source).await.ok_or_else(load_failed)
 }
 
 pub(super) fn open_player(host: &Host) {
     let lesson = host
-        .read(LessonVersion::of)
+        .read(Session::lesson)
         .as_ref()
         .and_then(library::cached);
     // A lesson with stages plays in the Tour tab.
@@ -118,13 +118,10 @@ pub(in crate::screens) async fn prepare_lesson(
 /// Fetches a lesson and switches to its session, at the start of `step` if given. Otherwise, a
 /// lesson that the user started earlier resumes where they left off.
 async fn open_lesson(host: &Host, name: String, step: Option<usize>) -> Prepared {
-    let version = LessonVersion::current(LessonSource::Course(name.clone()));
-    let lesson = library::load(&version).await.ok_or_else(load_failed)?;
-    // Step numbers refer to one edition, but practice resumes in any.
-    let needs_same_edition = step.is_some();
+    let source = LessonSource::Course(name.clone());
+    let lesson = library::load(&source).await.ok_or_else(load_failed)?;
     let is_at_step = |session: &Session| {
-        session.lesson().as_ref() == Some(&version.source)
-            && (!needs_same_edition || session.lesson_edition() == version.edition)
+        session.lesson().as_ref() == Some(&source)
             && step.is_none_or(|step| {
                 play::is_at_step(&lesson, session, step)
                     && play::step_command_positions(session, &lesson, step).is_empty()
@@ -134,7 +131,7 @@ async fn open_lesson(host: &Host, name: String, step: Option<usize>) -> Prepared
         .map(|summary| SavedProgress::load().completed_steps(&summary) % summary.steps);
     // After *Reset progress*, a lesson begins anew.
     if SavedProgress::load().has_opened(&name) {
-        open_saved_sessions(host, &version.source, SessionOrigin::Own).await;
+        open_saved_sessions(host, &source, SessionOrigin::Own).await;
     }
     let first_step = step.or(saved).unwrap_or(0);
     precompile_programs(&lesson, first_step, 0).await;
@@ -156,14 +153,13 @@ pub(in crate::screens) async fn prepare_linked_lesson(host: &Host) -> Prepared {
         return Ok(None);
     };
     let text = text.map_err(|()| broken_link())?;
-    let version = LessonVersion::current(LessonSource::Own(text.clone()));
-    let lesson = load_linked(&version, broken_link).await?;
+    let source = LessonSource::Own(text.clone());
+    let lesson = load_linked(&source, broken_link).await?;
     let new_session = play::open_custom_at_step(&lesson, &text, 0).map_err(|_| broken_link())?;
-    open_saved_sessions(host, &version.source, SessionOrigin::Own).await;
-    let source = Some(LessonSource::Own(text));
+    open_saved_sessions(host, &source, SessionOrigin::Own).await;
     switch_session(
         host,
-        |session| session.lesson() == source,
+        |session| session.lesson().as_ref() == Some(&source),
         || Some(new_session),
     );
     Pass::current(host, &lesson);

@@ -73,7 +73,7 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
     };
     html! {
         <>
-            <div key="homework">{ props.render_homework_bar().or_else(|| props.render_edition_notice()) }</div>
+            <div key="homework">{ props.render_homework_bar().or_else(|| super::view::render_members_notice(props)) }</div>
             { render_progress_bar(props, lesson) }
             <div key={format!("{} {index}", lesson.name)} class="guide__body" tabindex="0" role="group"
                 aria-labelledby="player-title" data-brief={is_brief.to_string()} data-finished={is_finished.to_string()}>

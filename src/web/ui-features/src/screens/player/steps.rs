@@ -9,33 +9,29 @@ use super::{
     sessions::{self, Pass},
 };
 use crate::{
-    homework::{part_of, version::LessonVersion},
+    homework::part_of,
     screens::{library, navigation},
 };
-use lesson::{Lesson, current_edition};
+use lesson::Lesson;
 use session::{
     Session,
     play::{self, LessonSource, Player, Standing},
 };
-use ui_base::platform::route::Screen;
 
 impl LessonController {
     /// Switches to the lesson variant `name`, which differs from the current lesson in whether a
     /// Raft rule is enabled. The variant opens in a new session, at the start of the same step.
     pub(super) fn switch_rule_variant(&self, name: String) {
-        let Some((shown, current_step)) = self.current_lesson_and_step() else {
+        let Some((_, current_step)) = self.current_lesson_and_step() else {
             return;
         };
         let controller = self.clone();
         spawn_local(async move {
-            let version = LessonVersion {
-                source: LessonSource::Course(name),
-                edition: shown.edition(),
-            };
-            match library::load(&version).await {
+            let source = LessonSource::Course(name);
+            match library::load(&source).await {
                 Some(lesson) => controller.start_new_pass(
                     &lesson,
-                    &version.source,
+                    &source,
                     current_step.min(lesson.steps.len().saturating_sub(1)),
                 ),
                 None => controller
@@ -82,8 +78,8 @@ impl LessonController {
     /// the state that it starts from. When going back, the user's later actions are kept on a separate branch. When
     /// going forward, the skipped steps are played in a new session.
     pub(super) fn go_to_step(&self, index: usize) {
-        let (host, version) = (&self.host, self.host.read(LessonVersion::of));
-        let (Some((lesson, current)), Some(version)) = (self.current_lesson_and_step(), version)
+        let (host, source) = (&self.host, self.host.read(Session::lesson));
+        let (Some((lesson, current)), Some(source)) = (self.current_lesson_and_step(), source)
         else {
             return;
         };
@@ -120,7 +116,7 @@ impl LessonController {
         } else if is_kept {
             let controller = self.clone();
             spawn_local(async move {
-                match homework::open_part(&controller.host, &pass, &lesson, &version, index).await {
+                match homework::open_part(&controller.host, &pass, &lesson, &source, index).await {
                     Ok(()) => controller.enter_part(&lesson, index),
                     Err(message) => controller.host.set_screen_error(Some(message)),
                 }
@@ -195,21 +191,12 @@ impl LessonController {
         }
     }
 
-    /// Opens the current edition of the open lesson at its first step.
+    /// Opens the lesson again at its first step.
     pub(super) fn restart_lesson(&self) {
-        match self.host.read(LessonVersion::of) {
-            Some(LessonVersion {
-                source: LessonSource::Course(name),
-                edition,
-            }) if edition != current_edition(&name) => {
-                navigation::open(&self.host, Screen::lesson(&name, Some(0)));
-            }
-            Some(version) => {
-                if let Some(lesson) = library::cached(&version) {
-                    self.start_new_pass(&lesson, &version.source, 0);
-                }
-            }
-            None => {}
+        if let Some(source) = self.host.read(Session::lesson)
+            && let Some(lesson) = library::cached(&source)
+        {
+            self.start_new_pass(&lesson, &source, 0);
         }
     }
 

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::{actions::LessonAction, question::answer_feedback, step::render_step_player};
 use crate::{
     guide,
-    homework::{Answers, AssignButton, Assignment, HomeworkBar, version::LessonVersion},
+    homework::{Answers, AssignButton, Assignment, HomeworkBar},
     i18n::FeatureStrings as _,
     screens::{
         frame::{Context, PageTitle, render_announcement},
@@ -19,12 +19,11 @@ use crate::{
         pictures::Pictures,
     },
 };
-use lesson::{Lesson, LessonSummary, base_lesson_name, current_edition};
-use session::play::{self, Progress};
+use lesson::{Lesson, LessonSummary, base_lesson_name};
+use session::play::{self, LessonSource, Progress};
 use ui_base::{
-    components::{Button, Size},
     drawing::{memo::AlwaysEqual, prose::strip_markup},
-    platform::route::{Param, Route, Screen},
+    platform::route::{Param, Route},
 };
 use ui_host::host::TimeState;
 
@@ -53,7 +52,7 @@ pub(super) struct Props {
     pub is_editable: bool,
     /// The student's answers, if the open lesson is homework.
     pub homework: Option<Answers>,
-    pub version: LessonVersion,
+    pub source: LessonSource,
     pub time: TimeState,
     /// Whether the task cannot go on until time has passed.
     pub needs_time: bool,
@@ -89,8 +88,7 @@ impl Props {
         self.heads
             .iter()
             .skip_while(|head| head.name != name)
-            .skip(1)
-            .find(|head| head.is_listed())
+            .nth(1)
             .filter(|_| lesson::CORE.last() != Some(&name))
     }
 
@@ -163,42 +161,16 @@ impl Props {
 
     /// Renders the student's bar if the open lesson is homework.
     pub(super) fn render_homework_bar(&self) -> Option<Html> {
-        let (answers, lesson) = (self.homework.clone()?, library::cached(&self.version)?);
+        let (answers, lesson) = (self.homework.clone()?, library::cached(&self.source)?);
         let on_discard = self.on_click(LessonAction::RestartLesson);
         Some(
             html! { <HomeworkBar key="homework" next_student={crate::screens::NEXT_STUDENT} words={self.words} host={self.host.clone()} {lesson} {answers} {on_discard} /> },
         )
     }
 
-    /// Offers the current edition to a user who is practicing with an earlier one.
-    pub(super) fn render_edition_notice(&self) -> Option<Html> {
-        let lesson = self.homework.is_none().then_some(&self.lesson)?;
-        let strings = self.words.teaching();
-        if let Some(notice) = render_members_notice(self, lesson) {
-            return Some(notice);
-        }
-        if let Some(name) = lesson::merged_into(&lesson.name).filter(|_| !self.is_presenting) {
-            return Some(html! {
-                <div class="homework-bar edition-notice merged" data-testid="merged-notice">
-                    { strings.lesson_merged }
-                    <Button size={Size::Small} onclick={self.on_click(LessonAction::Open(Screen::lesson(name, None)))}>{ strings.open_merged_lesson }</Button>
-                </div>
-            });
-        }
-        (lesson.edition() < current_edition(&lesson.name) && self.place.is_none()).then(|| html! {
-            <div class="homework-bar edition-notice" data-testid="edition-notice">
-                { strings.lesson_revised }
-                <Button size={Size::Small} onclick={self.on_click(LessonAction::RestartLesson)}>{ strings.start_new_edition }</Button>
-            </div>
-        })
-    }
-
     /// Renders the teacher's button, unless the open lesson is already homework.
     pub(super) fn render_assign_button(&self) -> Option<Html> {
-        let source = self
-            .homework
-            .is_none()
-            .then(|| self.version.source.clone())?;
+        let source = self.homework.is_none().then(|| self.source.clone())?;
         Some(
             html! { <AssignButton words={self.words} assignment={Assignment::Lesson(source, self.lesson.clone())} /> },
         )
@@ -231,9 +203,9 @@ pub(super) fn LessonView(props: &Props) -> Html {
 }
 
 /// Says so if the URL asks for a number of members that the lesson does not have.
-fn render_members_notice(props: &Props, lesson: &Lesson) -> Option<Html> {
+pub(super) fn render_members_notice(props: &Props) -> Option<Html> {
     let asked = Route::current().get(Param::Members)?.parse().ok()?;
-    let own = play::config(lesson).ok()?.members.len();
+    let own = play::config(&props.lesson).ok()?.members.len();
     (asked != own && !props.seen.has_run_any_command()).then(|| {
         let text = (props.words.lecture().own_members)(asked, own);
         guide::render_note("members", "members-notice", text.into())

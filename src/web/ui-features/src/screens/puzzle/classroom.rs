@@ -12,7 +12,7 @@ use super::{
     state::{PuzzleAction, View},
 };
 use crate::{
-    homework::{Answers, HomeworkBar, version::LessonVersion, with_assignment_id},
+    homework::{Answers, HomeworkBar, with_assignment_id},
     presentation::{self, Direction},
     screens::lecture,
 };
@@ -30,10 +30,8 @@ pub(super) enum Purpose {
     Homework(Option<AssignmentId>),
 }
 
-fn version_of(game: &Game) -> LessonVersion {
-    LessonVersion::current(LessonSource::Own(
-        game.lesson().source.clone().unwrap_or_default(),
-    ))
+fn source_of(game: &Game) -> LessonSource {
+    LessonSource::Own(game.lesson().source.clone().unwrap_or_default())
 }
 
 impl Purpose {
@@ -68,9 +66,9 @@ impl Purpose {
             lecture::take_arrival().filter(|_| self == Self::Presentation),
         );
         if let Self::Homework(id) = self
-            && Answers::load(&version_of(game), id).is_none()
+            && Answers::load(&source_of(game), id).is_none()
         {
-            Answers::begin(&version_of(game), id);
+            Answers::begin(&source_of(game), id);
             Record::clear(&name);
         }
         if arrival.is_some() {
@@ -137,7 +135,7 @@ impl LevelScreen<'_> {
             }
             .render(self.app),
             Purpose::Homework(id) => {
-                let Some(answers) = Answers::load(&version_of(&self.game), id) else {
+                let Some(answers) = Answers::load(&source_of(&self.game), id) else {
                     return Html::default();
                 };
                 let moves = if record.attack.is_empty() {
