@@ -86,7 +86,7 @@ fn format_as_golden(report: &Report, code: i32) -> String {
         text.push_str("\n~\n");
     }
     for line in String::from_utf8_lossy(&report.stderr).lines() {
-        if Notice::parse(line).is_some() {
+        if Notice::parse(line).is_some() || line.ends_with(gomachine::CAPACITY_WARNING) {
             continue;
         }
         let line = mask_log_timestamp(line);

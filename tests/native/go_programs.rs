@@ -305,3 +305,32 @@ func main() {
     let output = run_program(program, Release::V3_7);
     assert!(output.contains("called called 3 1 2"), "{output}");
 }
+
+/// For each capacity with a warning, Go 1.27 prints another number unless the slice escapes.
+#[test]
+fn cap_warns_once_if_real_go_might_report_another_capacity() {
+    for (statements, is_certain) in [
+        ("s := make([]int, 1, 3)[1:]", true),
+        ("s := append([]int{1, 2}, 3, 4, 5)", true),
+        ("var s []int; for i := range 9 { s = append(s, i) }", true),
+        (r#"s := []byte("ab")[:1:1]"#, true),
+        ("var s []int; s = append(s, 1)", false),
+        (
+            "var s []int; s = append(s, 1, 2, 3); s = append(s, 4, 5)",
+            false,
+        ),
+        (r#"s := []byte("ab"); s[0] = 0"#, false),
+    ] {
+        let text =
+            format!("package main\nfunc main() {{\n{statements}\nprintln(cap(s), cap(s))\n}}");
+        let (mut session, mut poll) = start_program(&text, Release::V3_7);
+        advance_time_ms(&mut session, 100);
+        let report = poll(&mut session);
+        assert_eq!(report.exit, Some(0), "{statements}");
+        let stderr = String::from_utf8_lossy(&report.stderr).into_owned();
+        let warnings = stderr
+            .matches(".go:4: predicting the exact capacity")
+            .count();
+        assert_eq!(warnings, usize::from(!is_certain), "{statements}: {stderr}");
+    }
+}

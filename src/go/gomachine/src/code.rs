@@ -74,10 +74,11 @@ indexed_enum! {
     /// type.
     MakeChan
     /// Pops a slice and `a` values, and pushes the slice with those values appended. Constant `b`
-    /// fills any new spare capacity.
+    /// holds the element's [`Layout`](crate::Layout) and zero value.
     Append
     /// Evaluates `append(x, y...)`: pops a slice and another slice or a string, and pushes the
-    /// result. Constant `b` fills any new spare capacity.
+    /// result. Constant `b`
+    /// holds the element's [`Layout`](crate::Layout) and zero value.
     AppendAll
     /// Pops a destination slice and a source slice or string, copies the elements, and pushes the
     /// number copied.
@@ -106,7 +107,8 @@ indexed_enum! {
     Number
     /// Pops a rune, a byte slice, or a rune slice if `a` is 1, and pushes it as a string.
     ToText
-    /// Pops a string and pushes it as a byte slice, or as a rune slice if `a` is 1.
+    /// Pops a string and pushes it as a byte slice, or as a rune slice if `a` is 1. `b` is 1
+    /// if the string is a constant.
     FromText
     /// Pops a slice and pushes an array of its first `a` elements.
     ToArray

@@ -9,7 +9,8 @@
 use std::sync::Arc;
 
 use super::{
-    Machine, StopReason,
+    CAPACITY_WARNING, HostRequest, Machine, StopReason,
+    capacity::{Certainty, Layout},
     code::{Opcode, TypeKind},
     memory::{MAX_LIVE_VALUES, size_error},
     native::to_interface_value,
@@ -80,12 +81,34 @@ impl Machine {
     }
 
     pub(super) fn exec_cap(&mut self) {
-        let capacity = match self.pop() {
-            Value::Slice(slice) => slice.capacity as usize,
-            Value::Chan(chan) => self.memory.chan_mut(chan).capacity,
-            other => self.length(&other),
-        };
+        let value = self.pop();
+        if matches!(&value, Value::Slice(slice) if slice.certainty != Certainty::Exact)
+            && !std::mem::replace(&mut self.has_capacity_warning, true)
+        {
+            let line = self.current_user_line();
+            let file = self.args.first().map_or("", String::as_str);
+            let warning = format!("{file}:{line}: {CAPACITY_WARNING}\n");
+            self.emit_request(HostRequest::Print(true, warning.into_bytes()));
+        }
+        let capacity = self.capacity(&value);
         self.push(Value::Int(capacity as i64));
+    }
+
+    pub(super) fn capacity(&mut self, value: &Value) -> usize {
+        match value {
+            Value::Slice(slice) => slice.capacity as usize,
+            Value::Chan(chan) => self.memory.chan_mut(*chan).capacity,
+            other => self.length(other),
+        }
+    }
+
+    /// Returns the certainty of a capacity that the running function chooses. The library's
+    /// functions are not written like Go's.
+    pub(super) fn new_certainty(&self) -> Certainty {
+        match self.is_in_user_code() {
+            true => Certainty::Exact,
+            false => Certainty::Unknown,
+        }
     }
 
     pub(super) fn exec_to_string(&mut self, from_runes: bool) {
@@ -102,11 +125,15 @@ impl Machine {
     }
 
     /// Pops a string and pushes it as a byte slice if `as_bytes` is set, or else as a rune slice.
-    pub(super) fn exec_from_string(&mut self, as_bytes: bool) -> Result<(), StopReason> {
+    pub(super) fn exec_from_string(
+        &mut self,
+        as_bytes: bool,
+        is_constant: bool,
+    ) -> Result<(), StopReason> {
         let Value::Text(text) = self.pop() else {
             return Ok(());
         };
-        let values = if as_bytes {
+        let mut values: Vec<Value> = if as_bytes {
             text.iter().map(|byte| Value::Int((*byte).into())).collect()
         } else {
             decode_runes(&text)
@@ -114,8 +141,21 @@ impl Machine {
                 .collect()
         };
         self.collect_garbage_if_needed()?;
-        let slice = self.memory.alloc_slice(values);
-        self.push(slice);
+        let length = values.len() as u32;
+        if !is_constant {
+            let bytes = if as_bytes { 1 } else { 4 };
+            let layout = Layout {
+                bytes,
+                has_pointers: false,
+                is_exact: true,
+            };
+            values.resize(layout.round_up(length) as usize, Value::Int(0));
+        }
+        // Go may use a buffer on the stack instead, or share the string's bytes.
+        let slice = self
+            .memory
+            .alloc_partial_slice(values, length, Certainty::Unknown);
+        self.push(Value::Slice(slice));
         Ok(())
     }
 
@@ -164,18 +204,18 @@ impl Machine {
         }
     }
 
-    pub(super) fn exec_append(&mut self, count: usize, zero: u32) -> Result<(), StopReason> {
+    pub(super) fn exec_append(&mut self, count: usize, element: u32) -> Result<(), StopReason> {
         // Collect garbage before popping, because values that are off the stack are not GC roots.
         self.collect_garbage_if_needed()?;
         let elements = self.pop_many(count);
         let slice = self.pop();
-        let slice = self.append(slice, elements, zero);
+        let slice = self.append(slice, elements, element);
         self.push(slice);
         Ok(())
     }
 
     /// Evaluates `append(x, y...)`.
-    pub(super) fn exec_append_all(&mut self, zero: u32) -> Result<(), StopReason> {
+    pub(super) fn exec_append_all(&mut self, element: u32) -> Result<(), StopReason> {
         // Collect garbage before popping, because values that are off the stack are not GC roots.
         self.collect_garbage_if_needed()?;
         let elements = match self.pop() {
@@ -184,7 +224,7 @@ impl Machine {
             _ => Vec::new(),
         };
         let slice = self.pop();
-        let slice = self.append(slice, elements, zero);
+        let slice = self.append(slice, elements, element);
         self.push(slice);
         Ok(())
     }
@@ -296,12 +336,18 @@ impl Machine {
                     offset: slice.offset + low,
                     length: high - low,
                     capacity: max - low,
+                    certainty: match slice.certainty {
+                        _ if bounds[2].is_some() => Certainty::Exact,
+                        Certainty::Small if low > 0 => Certainty::Unknown,
+                        certainty => certainty.max(self.new_certainty()),
+                    },
                 })),
                 Value::Pointer(array) => Value::Slice(Box::new(Slice {
                     array,
                     offset: low,
                     length: high - low,
                     capacity: max - low,
+                    certainty: self.new_certainty(),
                 })),
                 _ => Value::Nil,
             });
@@ -321,44 +367,49 @@ impl Machine {
         }
         self.collect_garbage_if_needed()?;
         let zero = self.code.constants[zero as usize].clone();
-        let slice = self.memory.alloc_slice(vec![zero; capacity as usize]);
-        let Value::Slice(mut slice) = slice else {
-            return Ok(());
-        };
-        slice.length = length as u32;
+        let values = vec![zero; capacity as usize];
+        let slice = self
+            .memory
+            .alloc_partial_slice(values, length as u32, self.new_certainty());
         self.push(Value::Slice(slice));
         Ok(())
     }
 
     /// Appends elements to a slice. They are written in place if the capacity allows, and otherwise
     /// into a new array.
-    fn append(&mut self, slice: Value, elements: Vec<Value>, zero: u32) -> Value {
-        if elements.is_empty() {
+    fn append(&mut self, slice: Value, elements: Vec<Value>, element: u32) -> Value {
+        let element = Layout::from_constant(&self.code.constants[element as usize]);
+        let Some((layout, zero)) = element.filter(|_| !elements.is_empty()) else {
             return slice;
-        }
+        };
         let added = elements.len() as u32;
-        let Value::Slice(mut slice) = slice else {
-            return self.memory.alloc_slice(elements);
-        };
-        let end = (slice.offset + slice.length) as usize;
-        if slice.length + added <= slice.capacity {
-            let array = self.memory.array_mut(&slice);
-            for (index, value) in elements.into_iter().enumerate() {
-                array[end + index] = value;
+        let (mut all, capacity, certainty) = match slice {
+            Value::Slice(mut slice) if slice.length + added <= slice.capacity => {
+                let end = (slice.offset + slice.length) as usize;
+                for (place, value) in self.memory.array_mut(&slice)[end..]
+                    .iter_mut()
+                    .zip(elements)
+                {
+                    *place = value;
+                }
+                slice.length += added;
+                slice.certainty = layout.certainty_after_append(&slice, false);
+                return Value::Slice(slice);
             }
-            slice.length += added;
-            return Value::Slice(slice);
-        }
-        let capacity = grown_capacity(slice.capacity, slice.length + added);
-        let mut all = self.memory.elements(&slice).to_vec();
-        all.extend(elements);
-        let filler = self.code.constants[zero as usize].clone();
-        all.resize(capacity as usize, filler);
-        let length = slice.length + added;
-        let Value::Slice(mut slice) = self.memory.alloc_slice(all) else {
-            return Value::Nil;
+            Value::Slice(slice) => (
+                self.memory.elements(&slice).to_vec(),
+                slice.capacity,
+                slice.certainty,
+            ),
+            _ => (Vec::new(), 0, Certainty::Exact),
         };
-        slice.length = length;
+        all.extend(elements);
+        let length = all.len() as u32;
+        all.resize(layout.grown_capacity(capacity, length) as usize, zero);
+        let mut slice =
+            self.memory
+                .alloc_partial_slice(all, length, certainty.max(self.new_certainty()));
+        slice.certainty = layout.certainty_after_append(&slice, true);
         Value::Slice(slice)
     }
 
@@ -520,20 +571,4 @@ impl Machine {
         };
         Err(StopReason::RuntimeError(message))
     }
-}
-
-/// Returns the new capacity of a growing slice. As in Go, small slices double and large ones grow
-/// by about a quarter.
-const fn grown_capacity(capacity: u32, needed: u32) -> u32 {
-    if needed > capacity * 2 {
-        return needed;
-    }
-    if capacity < 256 {
-        return if capacity == 0 { needed } else { capacity * 2 };
-    }
-    let mut next = capacity;
-    while next < needed {
-        next += (next + 3 * 256) / 4;
-    }
-    next
 }

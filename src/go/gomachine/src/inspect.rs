@@ -177,6 +177,12 @@ impl Machine {
         })
     }
 
+    /// Whether the running function is the user's, and not the library's.
+    pub(super) fn is_in_user_code(&self) -> bool {
+        let frame = self.current.frames.last();
+        frame.is_some_and(|frame| !self.frame_function(frame).lines.is_empty())
+    }
+
     fn frame_function(&self, frame: &Frame) -> &Function {
         &self.code.functions[frame.function as usize]
     }

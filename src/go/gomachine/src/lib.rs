@@ -7,6 +7,7 @@
 //!
 //! This crate must not depend on the compiler.
 
+mod capacity;
 mod channel;
 pub mod code;
 mod composite;
@@ -15,6 +16,7 @@ mod inspect;
 mod math;
 mod memory;
 mod native;
+mod rand_source;
 mod range_loop;
 mod raw_pointer;
 mod reflect;
@@ -30,8 +32,13 @@ use memory::Memory;
 use units::Map;
 use value::Value;
 
+pub use capacity::Layout;
 pub use inspect::{Breakpoint, DebugSnapshot, GoroutineSnapshot, VariableSnapshot};
 pub use native::{HostRequest, NATIVES};
+
+/// Follows the line number in the warning about a capacity that real Go might not report.
+pub const CAPACITY_WARNING: &str =
+    "predicting the exact capacity of this slice is not yet supported by etcdscope";
 
 /// The reason why a goroutine stopped executing instructions.
 #[derive(Clone, Debug, PartialEq)]
@@ -111,6 +118,8 @@ pub struct Machine {
     /// The environment variables, each as `NAME=VALUE`.
     pub environment: Vec<String>,
     exit_code: Option<i32>,
+    /// Whether the program was warned that real Go may give a slice another capacity.
+    has_capacity_warning: bool,
     /// The number of calls to `run_batch` that have used up their instruction budget since a
     /// goroutine last blocked.
     batches_without_blocking: u64,
@@ -147,6 +156,7 @@ impl Machine {
             args,
             environment: Vec::new(),
             exit_code: None,
+            has_capacity_warning: false,
             batches_without_blocking: 0,
             breakpoint: None,
             breakpoint_lines: Vec::new(),

@@ -6,7 +6,10 @@ use std::{
     sync::Arc,
 };
 
-use super::value::{Pointer, Slice, Value};
+use super::{
+    capacity::Certainty,
+    value::{Pointer, Slice, Value},
+};
 
 /// The contents of one heap slot.
 #[derive(Clone, Debug, PartialEq)]
@@ -152,13 +155,25 @@ impl Memory {
     /// Allocates an array that holds `values`, and returns a slice of the whole array.
     pub(super) fn alloc_slice(&mut self, values: Vec<Value>) -> Value {
         let length = values.len() as u32;
+        Value::Slice(self.alloc_partial_slice(values, length, Certainty::Unknown))
+    }
+
+    /// Allocates an array that holds `values`, and returns a slice of the first `length`.
+    pub(super) fn alloc_partial_slice(
+        &mut self,
+        values: Vec<Value>,
+        length: u32,
+        certainty: Certainty,
+    ) -> Box<Slice> {
+        let capacity = values.len() as u32;
         let array = self.alloc_value(Value::Group(Arc::new(values)));
-        Value::Slice(Box::new(Slice {
+        Box::new(Slice {
             array,
             offset: 0,
             length,
-            capacity: length,
-        }))
+            capacity,
+            certainty,
+        })
     }
 
     pub(super) fn get(&self, pointer: &Pointer) -> &Value {

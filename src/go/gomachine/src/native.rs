@@ -87,6 +87,7 @@ natives! {
     "fatal" => native_fatal
     "caller" => native_caller
     "random" => native_random
+    "seededState" => native_seeded_state
     "words" => native_args
     "environment" => native_environment
     "park" => native_park

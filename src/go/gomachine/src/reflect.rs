@@ -113,8 +113,8 @@ impl Machine {
 
     /// Implements `func capacity(x)`: returns `cap` of the value inside `x`.
     pub(super) fn native_capacity(&mut self, arguments: Vec<Value>) -> Result<(), StopReason> {
-        self.push(interface_payload(&arguments[0]));
-        self.exec_cap();
+        let capacity = self.capacity(&interface_payload(&arguments[0]));
+        self.push(Value::Int(capacity as i64));
         Ok(())
     }
 

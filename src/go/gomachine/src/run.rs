@@ -183,7 +183,7 @@ impl Machine {
             Opcode::Capacity => self.exec_cap(),
             Opcode::ToText => self.exec_to_string(a == 1),
             Opcode::ToArray => return self.exec_to_array(a as usize),
-            Opcode::FromText => return self.exec_from_string(a == 0),
+            Opcode::FromText => return self.exec_from_string(a == 0, b == 1),
             Opcode::Wrap => return self.exec_to_interface(a),
             Opcode::Lookup => return self.exec_map_lookup(a as usize, b == 1),
             Opcode::Delete => return self.exec_delete(),
@@ -268,8 +268,10 @@ impl Machine {
     fn exec_slice_literal(&mut self, count: usize) -> Result<(), StopReason> {
         self.collect_garbage_if_needed()?;
         let values = self.pop_many(count);
-        let slice = self.memory.alloc_slice(values);
-        self.push(slice);
+        let slice = self
+            .memory
+            .alloc_partial_slice(values, count as u32, self.new_certainty());
+        self.push(Value::Slice(slice));
         Ok(())
     }
 

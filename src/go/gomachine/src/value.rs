@@ -8,6 +8,8 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use super::capacity::Certainty;
+
 /// A Go pointer: a heap slot, and an optional path to a field or element inside it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Pointer {
@@ -38,6 +40,7 @@ pub struct Slice {
     pub(super) offset: u32,
     pub(super) length: u32,
     pub(super) capacity: u32,
+    pub(super) certainty: Certainty,
 }
 
 /// A function together with the values it has captured.

@@ -5,6 +5,10 @@ use gocompiler::{MISSING, PACKAGE_ALTERNATIVES, SUPPORTED_PACKAGES_INTRO};
 
 /// The English and Chinese descriptions of the unsupported features that are not Go identifiers.
 const FEATURE_TRANSLATIONS: &[(&str, &str)] = &[
+    (
+        "predicting the exact capacity of this slice",
+        "精确预测这个切片的容量",
+    ),
     ("complex numbers", "复数"),
     ("a constant beyond 127 bits", "超过 127 位的常量"),
     (

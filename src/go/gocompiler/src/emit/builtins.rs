@@ -1,6 +1,6 @@
 //! Code generation for calls to Go's built-in functions.
 
-use super::Emitter;
+use super::{Emitter, layout::layout_of};
 use crate::{
     check::Builtin,
     syntax::{Call, Expr},
@@ -90,8 +90,19 @@ impl Emitter {
             return self.emit_push_value(Value::Int(length.cast_signed()));
         }
         match builtin {
-            Builtin::Append if call.spread => self.emit_op(Opcode::AppendAll, 0, zero_element),
-            Builtin::Append => self.emit_op(Opcode::Append, count - 1, zero_element),
+            Builtin::Append => {
+                let element = match *self.checker.types.underlying(types[0]) {
+                    Type::Slice(element) => element,
+                    _ => self.checker.types.any,
+                };
+                let (layout, _) = layout_of(&self.checker.types, element);
+                let zero = self.code.constants[zero_element as usize].clone();
+                let element = self.intern_constant(layout.to_constant(zero));
+                match call.spread {
+                    true => self.emit_op(Opcode::AppendAll, 0, element),
+                    false => self.emit_op(Opcode::Append, count - 1, element),
+                }
+            }
             Builtin::Cap => self.emit_op(Opcode::Capacity, 0, 0),
             Builtin::Clear => self.emit_op(Opcode::Clear, zero_element, 0),
             Builtin::Close => self.emit_op(Opcode::Close, 0, 0),

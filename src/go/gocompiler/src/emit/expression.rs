@@ -291,7 +291,9 @@ impl Emitter {
             self.emit_op(Opcode::ToText, uses_runes.into(), 0);
         } else if from_shape == TypeKind::Text && to_shape == TypeKind::Slice {
             let uses_runes = self.is_rune_slice(to);
-            self.emit_op(Opcode::FromText, uses_runes.into(), 0);
+            let last = self.body.instructions.last();
+            let is_constant = last.is_some_and(|last| last.what == Opcode::Constant);
+            self.emit_op(Opcode::FromText, uses_runes.into(), is_constant.into());
         } else if let (TypeKind::Slice, Type::Array(length, _)) =
             (from_shape, self.checker.types.underlying(to))
         {

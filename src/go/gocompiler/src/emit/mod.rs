@@ -4,6 +4,7 @@
 mod builtins;
 mod calls;
 mod expression;
+mod layout;
 mod literal;
 mod loops;
 mod place;

@@ -40,7 +40,7 @@ func (r *Rand) NormFloat64() float64 {
 		normal = cut(128, normalBorder, 9.91256303526217e-3, 1<<31, bell, back)
 	}
 	for {
-		u := r.Uint64()
+		u := r.layerBits()
 		j, i := int32(u), u>>32&0x7F
 		x := float64(j) * float64(normal.width[i])
 		if uint32(max(int64(j), -int64(j))) < normal.sure[i] {
@@ -70,7 +70,7 @@ func (r *Rand) ExpFloat64() float64 {
 		falloff = cut(256, falloffBorder, 3.949659822581572e-3, 1<<32, fall, back)
 	}
 	for {
-		u := r.Uint64()
+		u := r.layerBits()
 		j, i := uint32(u), u>>32&0xFF
 		x := float64(j) * float64(falloff.width[i])
 		if j < falloff.sure[i] {

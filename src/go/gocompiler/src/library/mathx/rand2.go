@@ -36,8 +36,12 @@ var std = &Rand{world{}}
 
 func New(src Source) *Rand { return &Rand{src} }
 
+// layerBits returns a position in its low half, and a layer in its high half.
+func (r *Rand) layerBits() uint64 { return r.Uint64() }
+
+// below returns a number under n for the method who. Only the Uint methods accept 1<<63 and more.
 func (r *Rand) below(n uint64, who string) uint64 {
-	if int64(n) <= 0 {
+	if n == 0 || int64(n) < 0 && who[0] != 'U' {
 		panic("invalid argument to " + who)
 	}
 	if n&(n-1) == 0 {

@@ -9,12 +9,16 @@ func Clone[S ~[]E, E any](s S) S {
 
 func Clip[S ~[]E, E any](s S) S { return s[:len(s):len(s)] }
 
+// capacity is like cap, but never warns.
+func capacity(x any) int
+
 func Grow[S ~[]E, E any](s S, n int) S {
 	if n < 0 {
 		panic("cannot be negative")
 	}
-	if n -= cap(s) - len(s); n > 0 {
-		s = append(s[:cap(s)], make([]E, n)...)[:len(s)]
+	if size := capacity(s); n > size-len(s) {
+		n -= size - len(s)
+		s = append(s[:size], make([]E, n)...)[:len(s)]
 	}
 	return s
 }

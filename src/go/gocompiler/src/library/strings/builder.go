@@ -23,7 +23,6 @@ func (b *Builder) Write(p []byte) (int, error)       { b.add(string(p)); return 
 func (b *Builder) WriteByte(c byte) error            { b.add(one(c)); return nil }
 func (b *Builder) WriteRune(r rune) (int, error)     { s := string(r); b.add(s); return len(s), nil }
 func (b *Builder) Len() int                          { return b.n }
-func (b *Builder) Cap() int                          { return b.n }
 func (b *Builder) Grow(n int)                        {}
 func (b *Builder) Reset()                            { b.parts, b.n = nil, 0 }
 func (b *Builder) String() string {
