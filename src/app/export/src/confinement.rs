@@ -128,6 +128,7 @@ fn check_instructions(ops: &[Op]) -> Option<()> {
             | Op::Subshell(_)
             | Op::Pipeline(_)
             | Op::Show(_)
+            | Op::Marker(_)
             | Op::Exit => true,
             // This includes arithmetic, which runs any `$(…)` in a variable's value.
             _ => false,

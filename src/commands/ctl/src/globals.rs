@@ -6,7 +6,6 @@ use units::{Micros, Release};
 use super::balancer::Balancer;
 use super::context::{Failure, JobContext};
 use super::flags::{Flag, Flags, Value};
-use super::job::SINGLE_ENDPOINT_SEPARATOR;
 use super::login::Credentials;
 use super::note::Note;
 use super::print::{Format, Printer};
@@ -28,6 +27,8 @@ pub(crate) struct Invocation {
     pub(crate) environment: Vec<(String, String)>,
     /// The comma-separated endpoints to use if neither a flag nor an environment variable sets any.
     pub(crate) default_endpoint: String,
+    /// See [`Launch::single_endpoint`](crate::job::Launch::single_endpoint).
+    pub(crate) single_endpoint: Option<String>,
 }
 
 /// Converts a duration flag's value to simulated time. A negative duration becomes zero.
@@ -146,9 +147,7 @@ impl Invocation {
     }
 
     fn balancer(&self, context: &JobContext) -> Balancer {
-        if !self.flags.changed("endpoints")
-            && self.default_endpoint.contains(SINGLE_ENDPOINT_SEPARATOR)
-        {
+        if !self.flags.changed("endpoints") && self.single_endpoint.is_some() {
             Balancer::AllMembers
         } else {
             Balancer::Shuffled(context.chance.state())
@@ -280,12 +279,8 @@ impl Invocation {
     /// Returns the configured endpoints without trimming whitespace.
     pub(crate) fn endpoints(&self) -> Vec<String> {
         if !self.flags.changed("endpoints") && !self.default_endpoint.is_empty() {
-            let list = self
+            return self
                 .default_endpoint
-                .split(SINGLE_ENDPOINT_SEPARATOR)
-                .next();
-            return list
-                .unwrap_or_default()
                 .split(',')
                 .map(str::to_owned)
                 .collect();
@@ -296,8 +291,8 @@ impl Invocation {
 
     /// Replaces a default of all members with its single substitute. A list that the user gave stays.
     pub(crate) fn prefer_single_default_endpoint(&mut self) {
-        if let Some(separator) = self.default_endpoint.find(SINGLE_ENDPOINT_SEPARATOR) {
-            self.default_endpoint.drain(..=separator);
+        if let Some(single) = self.single_endpoint.take() {
+            self.default_endpoint = single;
         }
     }
 }

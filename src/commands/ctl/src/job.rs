@@ -25,8 +25,11 @@ pub struct Launch {
     /// The environment variables, sorted by name.
     pub environment: Vec<(String, String)>,
     /// The endpoints to use if neither a flag nor an environment variable sets any, such as
-    /// `127.0.0.1:2379`. See [`Self::set_all_endpoints`] for a list.
+    /// `127.0.0.1:2379`.
     pub default_endpoint: String,
+    /// If `default_endpoint` lists all members, the default of the commands that accept only one
+    /// endpoint, such as `snapshot save`.
+    pub single_endpoint: Option<String>,
     /// The release of etcdctl to simulate, which is the release that the members run.
     pub release: Release,
     /// Whether standard input is a terminal.
@@ -45,21 +48,12 @@ pub struct Launch {
     pub shell: bool,
 }
 
-/// Separates the list in [`Launch::default_endpoint`] from its single substitute. `Launch` is
-/// released, so the substitute cannot have its own field.
-pub(crate) const SINGLE_ENDPOINT_SEPARATOR: char = '\0';
-
 impl Launch {
-    /// Makes the comma-separated `list` the default, and `single` the default of the commands that
-    /// accept only one endpoint, such as `snapshot save`.
-    pub fn set_all_endpoints(&mut self, list: &str, single: &str) {
-        self.default_endpoint = format!("{list}{SINGLE_ENDPOINT_SEPARATOR}{single}");
-    }
-
     /// Returns the default of a command that accepts only one endpoint.
     pub fn single_default_endpoint(&self) -> &str {
-        let parts = self.default_endpoint.split_once(SINGLE_ENDPOINT_SEPARATOR);
-        parts.map_or(&self.default_endpoint, |(_, single)| single)
+        self.single_endpoint
+            .as_ref()
+            .unwrap_or(&self.default_endpoint)
     }
 }
 

@@ -181,6 +181,7 @@ impl Clients {
             words: grammar::split_simple_command(line, |_| None).unwrap_or_default(),
             environment: Vec::new(),
             default_endpoint: endpoint,
+            single_endpoint: None,
             release: world.config().flags.release,
             terminal: false,
             piped: false,

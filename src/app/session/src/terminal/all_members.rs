@@ -48,8 +48,9 @@ impl Scene {
     /// Gives `launch` the default endpoints of a shell.
     pub(crate) fn set_default_endpoints(&self, shell_index: usize, launch: &mut Launch) {
         let shell = &self.shells[shell_index];
+        launch.default_endpoint.clone_from(&shell.endpoint);
         if !shell.uses_all_members {
-            return launch.default_endpoint.clone_from(&shell.endpoint);
+            return;
         }
         let is_serving = |endpoint: &&str| {
             let member = self.world.member_at(endpoint);
@@ -60,7 +61,7 @@ impl Scene {
             .clone()
             .find(is_serving)
             .or_else(|| endpoints.next());
-        launch.set_all_endpoints(&shell.endpoint, single.unwrap_or_default());
+        launch.single_endpoint = Some(single.unwrap_or_default().to_owned());
     }
 
     /// Returns the members of a list of endpoints, beginning with the current member or else the next.

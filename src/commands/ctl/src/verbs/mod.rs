@@ -140,6 +140,7 @@ pub fn start_command(
         raw_args: launch.words.clone(),
         environment,
         default_endpoint: launch.default_endpoint.clone(),
+        single_endpoint: launch.single_endpoint.clone(),
     };
     dispatch(command, invocation, context)
 }

@@ -26,7 +26,7 @@ mod word;
 
 pub use arithmetic::{Names, evaluate};
 pub use assign::is_assignment;
-pub(crate) use command_marker::CommandMarker;
+pub use command_marker::CommandMarker;
 pub use error::ParseError;
 pub use fields::{Field, FieldBuilder};
 pub use glob::Glob;
@@ -178,6 +178,8 @@ pub enum Op {
     StartTimer,
     /// Prints the `set -x` trace line for a loop, `case` or arithmetic command.
     Show(String),
+    /// Marks the start or the end of a command. It takes no step.
+    Marker(CommandMarker),
     /// Prints the report of `time`. The bool is true for the short format of `time -p`.
     PrintTimes(bool),
     Redirect(Redirect),
@@ -282,7 +284,7 @@ impl Code {
             );
             let sets = matches!(op, Op::Set(..) | Op::Assign(..) | Op::Redirect(_));
             let ends = matches!(op, Op::Jump(_) | Op::CheckErrexit | Op::Exit);
-            let is_marker = CommandMarker::from_op(op).is_some();
+            let is_marker = matches!(op, Op::Marker(_));
             word || sets || ends || is_marker || matches!(op, Op::Run | Op::Pipeline(_))
         };
         let runs = self.ops.iter().filter(|op| **op == Op::Run).count();

@@ -8,7 +8,7 @@ use super::{
     process::{ArrayElements, Frame, Process, ProcessState},
     shared::{Descriptor, InputSource, OutputTarget, Pipe, SharedState, Streams},
 };
-use crate::grammar::{CommandMarker, FieldBuilder, NAMED_DESCRIPTOR, Op, Quoting, Redirect};
+use crate::grammar::{FieldBuilder, NAMED_DESCRIPTOR, Op, Quoting, Redirect};
 use units::Files;
 
 /// The limit on the number of concurrent processes in one script, above which forking fails.
@@ -139,6 +139,7 @@ impl Process {
 
             // Tracing and timing.
             Op::Show(text) => self.print_xtrace(|| text.clone(), shared, files),
+            Op::Marker(marker) => self.pass_marker(marker),
             Op::StartTimer => self.time_starts.push(shared.launch.unix),
             Op::PrintTimes(brief) => self.print_times(*brief, shared, files),
 
@@ -443,7 +444,7 @@ impl Process {
             }
             children.push(self.fork(shared, *start_pc, streams));
             let code = Arc::clone(&self.code);
-            if let Some(marker) = code.ops.get(*start_pc).and_then(CommandMarker::from_op) {
+            if let Some(Op::Marker(marker)) = code.ops.get(*start_pc) {
                 // An `ERR` trap reports the last command. Only a compound command counts as a subshell.
                 self.pass_marker(marker);
                 if let Some(child) = shared.spawned.last_mut() {

@@ -301,11 +301,6 @@ impl Memory {
         parse_for_running(text, &self.state.aliases, extended, lines_before)
     }
 
-    /// Whether `name` names a builtin, a function or an alias.
-    pub fn is_builtin_or_defined(&self, name: &str) -> bool {
-        super::is_builtin(name) || self.state.has_function_or_alias(name)
-    }
-
     /// Whether a variable has a value, either assigned or provided by the shell itself.
     pub fn has_value(&self, name: &str) -> bool {
         let is_dynamic = ["LINENO", "RANDOM"]

@@ -46,7 +46,7 @@ pub(crate) use options::is_builtin;
 
 use std::sync::Arc;
 
-use crate::grammar::{Code, CommandMarker, Op};
+use crate::grammar::{Code, Op};
 use ctl::job::{Effect, Event, Launch, Signal, YIELD_INTERVAL};
 use delete_guard::DeleteGuard;
 use etcd::api::Response;
@@ -639,7 +639,7 @@ impl Process {
                 return;
             };
             self.pc += 1;
-            if let Some(marker) = CommandMarker::from_op(op) {
+            if let Op::Marker(marker) = op {
                 self.pass_marker(marker);
                 continue;
             }

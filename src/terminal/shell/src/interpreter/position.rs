@@ -59,12 +59,12 @@ impl Position {
 }
 
 impl Process {
-    pub(super) fn pass_marker(&mut self, marker: CommandMarker<'_>) {
+    pub(super) fn pass_marker(&mut self, marker: &CommandMarker) {
         match marker {
             CommandMarker::Start { line, text } => {
-                self.position.line = line;
+                self.position.line = *line;
                 if !self.position.is_in_trap() {
-                    text.clone_into(&mut self.position.command);
+                    text.as_ref().clone_into(&mut self.position.command);
                 }
             }
             CommandMarker::End => {
@@ -78,7 +78,7 @@ impl Process {
     /// Returns the next op that is not a marker, and those after it.
     pub(super) fn next_ops(&self) -> impl Iterator<Item = &Op> {
         let ops = self.code.ops.get(self.pc..).unwrap_or_default();
-        ops.iter().filter(|op| CommandMarker::from_op(op).is_none())
+        ops.iter().filter(|op| !matches!(op, Op::Marker(_)))
     }
 
     pub(super) fn push_call(&mut self, callee: Callee) {

@@ -34,6 +34,7 @@ impl TestJob {
             words,
             environment,
             default_endpoint,
+            single_endpoint: None,
             terminal: true,
             piped: false,
             unix: Micros::ZERO,
