@@ -2,7 +2,7 @@
 
 use std::{collections::VecDeque, fs, path::PathBuf};
 
-use session::{Input, Report, Session, commands::Notice};
+use session::{Input, Report, Session, };
 use sim::Config;
 use units::{Micros, Release};
 
@@ -73,20 +73,22 @@ pub(crate) fn run_program(text: &str, release: Release) -> String {
         }
         let report = poll(&mut session);
         if let Some(code) = report.exit {
-            return format_as_golden(&report, code);
+            return format_as_golden(&session, &report, code);
         }
         assert!(session.now() < Micros::from_secs(120), "it does not end");
         advance_time_ms(&mut session, 10);
     }
 }
 
-fn format_as_golden(report: &Report, code: i32) -> String {
+fn format_as_golden(session: &Session, report: &Report, code: i32) -> String {
+let mut notices = session.shell_lines_from(session::FIRST_SHELL, 0);
+notices.retain(|line| line.notice.is_some());
     let mut text = String::from_utf8_lossy(&report.stdout).into_owned();
     if !text.is_empty() && !text.ends_with('\n') {
         text.push_str("\n~\n");
     }
     for line in String::from_utf8_lossy(&report.stderr).lines() {
-        if Notice::parse(line).is_some() || line.ends_with(gomachine::CAPACITY_WARNING) {
+if notices.iter().any(|notice| notice.text == line) || line.ends_with(gomachine::CAPACITY_WARNING) {
             continue;
         }
         let line = mask_log_timestamp(line);

@@ -2,7 +2,7 @@
 
 use super::*;
 use session::script::parse_config;
-use session::{commands::Notice, play::narration::narrate};
+use session::play::narration::narrate;
 
 const LEADER_IN_TOUCH: &str = "\"infra2\" was not elected: voters ignore candidates for an election timeout after hearing from \
     the leader \"infra1\". To replace a healthy leader, use etcdctl move-leader\n";
@@ -36,7 +36,7 @@ fn failed_elect_says_why() {
         stdout_of(&mut session, faults);
         let stderr = stderr_of(&mut session, "sim elect infra2");
         for line in stderr.lines() {
-            assert!(Notice::parse(line).is_some(), "untranslated: {line}");
+            assert!(is_notice(&session, line), "untranslated: {line}");
         }
         reasons.push(stderr);
     }

@@ -160,3 +160,9 @@ fn stderr_of(session: &mut Session, line: &str) -> String {
     assert_ne!(report.exit, Some(0), "{line}");
     String::from_utf8(report.stderr).expect("the output is UTF-8")
 }
+
+/// Whether the first shell has printed `text` as a notice, which the app translates.
+fn is_notice(session: &Session, text: &str) -> bool {
+    let lines = session.shell_lines_from(SHELL, 0);
+    lines.iter().any(|line| line.notice.is_some() && line.text == text)
+}

@@ -1,15 +1,15 @@
 //! The shell says so when it lacks one of bash's variables, or changes what a command means.
 
 use super::*;
-use session::commands::Notice;
 
 /// Returns the report of `line`, whose first line of stderr must be a notice that contains `subject`.
 #[track_caller]
 fn run_with_notice(line: &str, subject: &str) -> Report {
-    let report = run(&mut ready_session(), line);
+    let mut session = ready_session();
+let report = run(&mut session, line);
     let stderr = String::from_utf8_lossy(&report.stderr);
     let notice = stderr.lines().next().unwrap_or_default();
-    assert!(Notice::parse(notice).is_some(), "{line}: {stderr}");
+    assert!(is_notice(&session, notice), "{line}: {stderr}");
     assert!(notice.contains(subject), "{line}: {stderr}");
     report
 }

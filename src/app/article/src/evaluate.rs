@@ -121,7 +121,7 @@ impl ArticleChecker {
             .or_else(|| {
                 lines
                     .iter()
-                    .find_map(|line| requirement_from_notice(&line.text))
+                    .find_map(|line| requirement_from_notice(line.notice.as_deref()?))
             })
             .or_else(|| self.find_missing_requirement(index));
         if self.runs[index].missing_requirement.as_deref() == Some(NEEDS_EXISTING_KEYS)

@@ -23,15 +23,15 @@ pub(super) fn requirement_from_diagnostic(diagnostic: &Diagnostic) -> Option<Str
     }
 }
 
-/// Returns the requirement of a command that printed the line `text`, if that line says that the
+/// Returns the requirement of a command that printed `notice`, if that says that the
 /// simulator did not start the author's etcd, or lacks a program or a variable.
-pub(super) fn requirement_from_notice(text: &str) -> Option<String> {
-    match Notice::parse(text)? {
+pub(super) fn requirement_from_notice(notice: &Notice) -> Option<String> {
+    match notice {
         Notice::FlagsNotSimulated(_)
         | Notice::OtherClusterRuns(_)
         | Notice::ProxyNotSimulated(_)
         | Notice::UrlChangeNotSimulated(_) => Some(NEEDS_AUTHOR_MEMBERS.to_owned()),
-        Notice::NoServiceManager(name) | Notice::VariableNotSimulated(name) => Some(name),
+        Notice::NoServiceManager(name) | Notice::VariableNotSimulated(name) => Some(name.clone()),
         _ => None,
     }
 }

@@ -4,7 +4,7 @@
 use units::sentences;
 
 sentences! {
-    /// A notice. The released `Line` has no field for it, so each value is quoted for [`Self::parse`].
+    /// A notice in a shell.
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub enum Notice;
 
@@ -76,44 +76,4 @@ sentences! {
     CannotCampaign(member: String)
         "\"{member}\" was not elected: only a running voter that has applied every membership change can campaign",
         "{member} 没有当选：只有正在运行、且已应用所有成员变更的投票成员才能发起选举";
-}
-
-impl Notice {
-    /// Returns the notice that has this English text.
-    pub fn parse(text: &str) -> Option<Self> {
-        let mut values = text.split('"').skip(1).step_by(2);
-        let (first, second) = (values.next()?, values.next().unwrap_or_default());
-        [
-            Self::AddressMapped,
-            Self::AddressUnknown,
-            Self::NoContainers,
-            Self::VariablesDropped,
-            Self::LeaderInTouch,
-            Self::LogBehind,
-            Self::VoteTaken,
-            Self::NoVote,
-        ]
-        .into_iter()
-        .map(|notice| notice(first.to_owned(), second.to_owned()))
-        .chain(
-            [
-                Self::FlagsNotSimulated,
-                Self::OtherClusterRuns,
-                Self::ProxyNotSimulated,
-                Self::UrlChangeNotSimulated,
-                Self::UnrecognizedVariables,
-                Self::NoServiceManager,
-                Self::NoTls,
-                Self::CertificateIgnored,
-                Self::UserNotSimulated,
-                Self::VariableNotSimulated,
-                Self::SettingIgnored,
-                Self::EmptyPrefix,
-                Self::VotesTooSlow,
-                Self::CannotCampaign,
-            ]
-            .map(|notice| notice(first.to_owned())),
-        )
-        .find(|notice| notice.to_string() == text)
-    }
 }

@@ -1,6 +1,4 @@
-//! The view models that only the web app uses. Unlike those in [`crate::view`], they are not
-//! released API, so they can change with the pictures. The `etcdscope` library re-exports this
-//! crate, so each type is `#[non_exhaustive]`.
+//! The view models that only the web app uses.
 
 mod console;
 mod jobs;

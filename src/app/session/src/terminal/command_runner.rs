@@ -524,7 +524,7 @@ impl Scene {
     /// Shows a notice in the shell's transcript and adds it to the running command's stderr.
     pub(super) fn print_notice(&mut self, shell_index: usize, notice: &Notice) {
         self.write_transcript(shell_index, |transcript, now| {
-            transcript.push(now, LineKind::Note, &notice.to_string());
+            transcript.push_notice(now, notice);
         });
         if let Some(running) = &mut self.shell_mut(shell_index).running {
             running

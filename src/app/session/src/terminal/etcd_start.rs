@@ -11,7 +11,7 @@ use ::shell::SimCommandResult;
 use etcd::{AutoCompaction, backend::Boot};
 use sim::{Fault, MembershipState, Node, Power, ProcessFault, normalized_host_port};
 
-/// Why a simulator command failed. The released [`Diagnostic`] has no room for notices.
+/// Why a simulator command failed.
 enum Failure {
     Diagnostic(Diagnostic),
     Notice(Notice),

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::commands::Notice;
 use crate::view::{CommandSummary, Diagnostic, FaultEvent, Line, LineKind};
 use ctl::Note;
 use units::{List, Micros, StateHash};
@@ -104,6 +105,13 @@ impl Transcript {
         self.push(time, LineKind::Note, &note.to_string());
         if let Some(line) = self.lines.back_mut() {
             Arc::make_mut(line).note = Some(note);
+        }
+    }
+
+    pub(crate) fn push_notice(&mut self, time: Micros, notice: &Notice) {
+        self.push(time, LineKind::Note, &notice.to_string());
+        if let Some(line) = self.lines.back_mut() {
+            Arc::make_mut(line).notice = Some(Box::new(notice.clone()));
         }
     }
 

@@ -81,6 +81,8 @@ pub struct Line {
     pub happening: Option<Box<FaultEvent>>,
     /// For a note line, the underlying note, which lets the UI translate the text.
     pub note: Option<Note>,
+    /// For a note line, the underlying notice, which lets the UI translate the text.
+    pub notice: Option<Box<crate::commands::Notice>>,
     /// For an error from the shell itself, the diagnostic and this line's index within its message.
     /// They let the UI translate the text.
     pub objection: Option<Box<(Diagnostic, usize)>>,

@@ -5,7 +5,7 @@ use ctl::command_names;
 use goprogram::{MISSING, translate_unsupported_error};
 use programs::Limit;
 use session::{
-    commands::{IgnoredFlags, Notice, is_translatable_redis_command},
+    commands::{IgnoredFlags, is_translatable_redis_command},
     model::EntryContent,
     replace_control_chars,
     view::{Diagnostic, Line, LineKind},
@@ -27,6 +27,9 @@ impl Language {
         if let Some(fault_event) = &line.happening {
             return Some(self.localize(&**fault_event));
         }
+        if let Some(notice) = &line.notice {
+            return Some(self.localize(&**notice));
+        }
         if let Some(note) = line.note {
             return Some(self.localize(&note));
         }
@@ -43,16 +46,13 @@ impl Language {
         Some(replace_control_chars(localized.lines().nth(*nth)?))
     }
 
-    /// Translates the messages for which the released `Line` has no field, by their English text.
+    /// Translates the messages that programs print as plain text, by their English text.
     fn localize_plain_line(self, line: &Line) -> Option<String> {
         let is_line = |message: &dyn ToString| message.to_string() == line.text;
         match line.kind {
             LineKind::Err if line.text.starts_with(Limit::PREFIX) => {
                 let limit = Limit::ALL.into_iter().find(|limit| is_line(limit))?;
                 Some(self.localize(&limit))
-            }
-            LineKind::Note if let Some(notice) = Notice::parse(&line.text) => {
-                Some(self.localize(&notice))
             }
             LineKind::Note => {
                 let notice = IgnoredFlags::ALL

@@ -81,10 +81,8 @@ impl Host {
             time: self.now(),
             kind,
             text: text.to_owned(),
-            did: None,
-            happening: None,
-            note: None,
             objection: diagnostic.map(Box::new),
+            ..Line::default()
         };
         let local_lines = &mut typed.local_lines;
         local_lines.push_back(LocalLine {
