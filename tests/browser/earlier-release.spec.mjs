@@ -5,7 +5,7 @@ import { savedToDatabase } from "./my-work.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
 const OLD_SCRIPT =
-  "etcdscope 8 release=3.7\n+5000 $ etcdctl put a 1\n+1000 sim resume infra2\nend +1000\nhash 00ff 12ab\n";
+  "etcdscope 8 release=3.7\n+5000 $ etcdctl put a 1\n+1000 sim thaw infra2\nend +1000\nhash 00ff 12ab\n";
 
 test("an earlier release's session lists what was skipped, and keeps its bytes until it changes", async ({ page }) => {
   await page.goto("?lang=en&work");
@@ -18,7 +18,7 @@ test("an earlier release's session lists what was skipped, and keeps its bytes u
   await page.getByTestId("work-session").locator(".list__row").click();
 
   const notice = page.locator(".notice-bar", { hasText: "from an earlier release" });
-  await expect(notice).toContainText('"sim resume infra2" at 6 s was skipped');
+  await expect(notice).toContainText('"sim thaw infra2" at 6 s was skipped');
   await notice.getByRole("button", { name: "Hide" }).click();
   await savedToDatabase(page, "earlier-release");
   await savedToDatabase(page, OLD_SCRIPT);

@@ -2,7 +2,7 @@
 
 use std::{collections::VecDeque, fs, path::PathBuf};
 
-use session::{Input, Report, Session, };
+use session::{Input, Report, Session};
 use sim::Config;
 use units::{Micros, Release};
 
@@ -81,8 +81,8 @@ pub(crate) fn run_program(text: &str, release: Release) -> String {
 }
 
 fn format_as_golden(session: &Session, report: &Report, code: i32) -> String {
-let mut notices = session.shell_lines_from(session::FIRST_SHELL, 0);
-notices.retain(|line| line.notice.is_some());
+    let mut notices = session.shell_lines_from(session::FIRST_SHELL, 0);
+    notices.retain(|line| line.notice.is_some());
     let mut text = String::from_utf8_lossy(&report.stdout).into_owned();
     if !text.is_empty() && !text.ends_with('\n') {
         text.push_str("\n~\n");

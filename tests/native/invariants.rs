@@ -104,6 +104,8 @@ impl CheckedWorld {
     fn new(rules: Rules) -> Self {
         let mut config = Config::tutorial();
         config.flags.rules = rules;
+        // The scenarios are those of the Raft paper, in which a cut loses its messages.
+        config.cuts_stall = false;
         Self {
             world: World::new(config),
             checker: Checker::default(),

@@ -99,7 +99,7 @@ fn outcome_of_every_branch(mut session: Session) -> String {
 /// Opens a script, and checks that every input is kept or listed, and that saving and reopening is stable.
 fn open_whole(file: &Path) -> Session {
     let script = read_script(file);
-    let upgraded = stored::script::upgrade(&script).expect("the script has an earlier version");
+    let upgraded = stored::script::upgrade(&script).unwrap_or_else(|| script.clone());
     assert_eq!(stored::script::upgrade(&upgraded), None, "{file:?}");
     let opened = Session::from_script(&script).expect("the script replays");
     let saved = opened.script();

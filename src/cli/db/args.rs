@@ -235,7 +235,7 @@ mod tests {
             ("a --revision 7", "NAME --revision N`"),
             ("a --show-secrets", "NAME --show-secrets`"),
             ("a --sort bytes", "--keys --sort ORDER`"),
-            ("a --most 3", "--keys --limit N`"),
+            ("a --limit 3", "--keys --limit N`"),
             ("a --latest --sort bytes", "--keys --sort ORDER`"),
             ("a --latest pods", "FILE --latest`"),
             ("a --leases -n shop", "NAME -n NAMESPACE`"),
@@ -258,7 +258,6 @@ mod tests {
     #[test]
     fn flags_that_apply_to_the_view_are_accepted() {
         for line in [
-            "a --keys pods -n shop --sort pace --most 3",
             "a --keys pods --namespace shop --sort rate --limit 3",
             "a b --diff --limit 2",
         ] {

@@ -62,19 +62,20 @@ fn run_names_the_files_that_it_did_not_delete() {
 }
 
 #[test]
-fn script_without_a_release_gets_a_note() {
-    for (settings, has_note) in [("members=3", true), ("release=3.5", false)] {
-        for command in ["play", "export sh"] {
-            let script = format!(
-                "printf 'etcdscope 6 {settings}\\n5s $ put a 1\\nend 6s\\n' >a.txt; etcdscope {command} a.txt"
-            );
-            let output = Workspace::new().run(&script);
-            assert_eq!(
-                (output.code, output.stderr.contains("names no release")),
-                (0, has_note),
-                "{output:?}"
-            );
-        }
+fn script_of_an_earlier_release_gets_a_note() {
+    for (version, has_note) in [(6, true), (10, false)] {
+        let script = format!(
+            "printf 'etcdscope {version}\n5s $ put a 1\nend 6s\n' >a.txt; etcdscope export sh a.txt"
+        );
+        let output = Workspace::new().run(&script);
+        assert_eq!(
+            (
+                output.code,
+                output.stderr.contains("from an earlier release")
+            ),
+            (0, has_note),
+            "{output:?}"
+        );
     }
 }
 

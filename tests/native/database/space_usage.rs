@@ -106,7 +106,7 @@ fn writes_per_hour_use_the_same_period_for_every_key() {
         .put_repeatedly("/often", 100)
         .put_repeatedly("/seldom", 10);
     history.put("/end", config_map_created_at(1_000_600));
-    let rows = run_db_json(&history.build(), "--keys --sort pace")["rows"].take();
+    let rows = run_db_json(&history.build(), "--keys --sort rate")["rows"].take();
     let rate = |key: &str| {
         let mut rows = rows.as_array().into_iter().flatten();
         rows.find(|row| row["key"] == key)?["writesAnHour"].as_u64()

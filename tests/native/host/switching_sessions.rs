@@ -151,12 +151,14 @@ fn notice_about_a_shared_session_appears_only_with_that_session() {
 }
 
 #[test]
-fn script_without_a_release_says_what_it_runs_on() {
+fn script_of_an_earlier_release_says_so_until_the_notice_is_dismissed() {
     let user = User::open(Mode::Workbench);
     let script = "etcdscope 6\n5s $ etcdctl put a 1\nend 6s\n";
     assert_eq!(block_on(open_link(&user, script)), Ok(true));
     let notice = user.screen().first(r#"[data-calm="true"]"#);
-    notice.assert_contains("This script names no release");
+    notice.assert_contains("from an earlier release");
+    user.dismiss_session_notice();
+    assert!(!notices(&user).contains("earlier release"));
 }
 
 #[test]

@@ -123,38 +123,14 @@ fn compaction_goes_on_after_its_proposal_times_out() {
 }
 
 #[test]
-fn scripts_carry_the_setting_from_version_8_on() {
+fn scripts_carry_the_setting() {
     let mut session = session_with(REVISION_MODE);
     for puts in [0, 20] {
         put_times(&mut session, puts);
         let script = session.script();
-        assert!(
-            script.starts_with("etcdscope 9 ") && script.contains(REVISION_MODE),
-            "{script}"
-        );
+        assert!(script.contains(REVISION_MODE), "{script}");
         let replayed = Session::from_script(&script).expect("the script replays");
         assert_eq!(replayed.hash(), session.hash());
-    }
-    let error = Session::from_script(&format!("etcdscope 7 {REVISION_MODE}\n"))
-        .expect_err("version 7 lacks the setting");
-    assert!(
-        error.to_string().contains("needs script version 8"),
-        "{error}"
-    );
-}
-
-#[test]
-fn released_scripts_still_reject_the_flag() {
-    let script = |version| {
-        format!(
-            "etcdscope {version} release=3.7\n\
-             5s $ sim kill infra2; etcd --name infra2 --auto-compaction-retention=1h\nend 6s\n"
-        )
-    };
-    for (version, is_running) in [(7, false), (8, true)] {
-        let session = Session::from_script(&script(version)).expect("the script replays");
-        let member = session.world().node(1).expect("it exists");
-        assert_eq!(member.server().is_some(), is_running, "{version}");
     }
 }
 
@@ -168,5 +144,4 @@ fn an_unusable_setting_is_named_and_never_dropped_silently() {
             "auto-compaction-retention=1d".to_owned()
         )]
     );
-    assert!(parse_config(REVISION_MODE).is_err());
 }

@@ -211,27 +211,3 @@ fn prompt_reads_more_lines_until_the_loop_is_complete() {
     advance(&mut session, Micros::from_secs(1));
     assert_eq!(shell_output(&session), "OK\nOK\n");
 }
-
-/// The shell rejected command substitution before it supported bash syntax. Sessions saved at that
-/// time must replay the same way.
-#[test]
-fn sessions_saved_before_bash_support_keep_the_old_shell_behavior() {
-    let lines = "5s $ X='a b'\n$ put k $X\n$ put i $(get k)\n$ get k\nend 6s\n";
-    let replay_output = |header: &str| {
-        let session = Session::from_script(&format!("{header}{lines}"));
-        shell_output(&session.expect("the script is valid"))
-    };
-    let old = replay_output("");
-    assert!(
-        old.starts_with("OK\n") && old.ends_with("\nk\na b\n"),
-        "{old}"
-    );
-    assert_eq!(old.matches("OK\n").count(), 1, "{old}");
-    for header in ["etcdscope 1 shell=bash\n", "etcdscope 2\n"] {
-        let new = replay_output(header);
-        assert!(
-            new.matches("OK\n").count() > 1 || new.contains("Error"),
-            "{new}"
-        );
-    }
-}

@@ -228,10 +228,7 @@ fn script_references_its_snapshot_and_replays_once_the_file_is_supplied() {
     );
     let script = session.script();
     let line = format!("0.000s borrow {name} {} ", file.len());
-    assert!(
-        script.starts_with("etcdscope 9 ") && script.contains(&line),
-        "{script}"
-    );
+    assert!(script.contains(&line), "{script}");
     assert!(script.len() < 600, "nothing of the file is in it: {script}");
 
     let error = Session::from_script(&script).expect_err("the borrowed file is missing");

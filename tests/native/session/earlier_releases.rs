@@ -77,7 +77,7 @@ fn only_a_stored_header_may_leave_out_the_unit_of_a_duration() {
     assert!(election(10).is_err_and(|error| error.ends_with("as in election=1500ms")));
 }
 
-const WITH_REJECTED_FAULT: &str = "release=3.7\n5s $ put a 1\n6s sim resume infra2\n7s $ put b 1\n7s $ put c 1\nend 9s\n\
+const WITH_REJECTED_FAULT: &str = "release=3.7\n5s $ put a 1\n6s sim thaw infra2\n7s $ put b 1\n7s $ put c 1\nend 9s\n\
      branch other main 3 7s/0\n8s $ put d 1\nend 9s\n";
 
 #[test]
@@ -87,7 +87,7 @@ fn input_that_no_longer_applies_is_listed_and_skipped() {
     assert_eq!(keys(&session), ["a", "b", "d"]);
     let notice = notice(&session).expect("the session has a notice");
     assert!(
-        notice.contains("plays differently now. \"sim resume infra2\" at 6 s was skipped: "),
+        notice.contains("plays differently now. \"sim thaw infra2\" at 6 s was skipped: "),
         "{notice}"
     );
     assert_eq!(open(&session.script()).hash(), session.hash());

@@ -1,8 +1,8 @@
 //! What `sim elect` and the narration say about elections.
 
 use super::*;
-use session::script::parse_config;
 use session::play::narration::narrate;
+use session::script::parse_config;
 
 const LEADER_IN_TOUCH: &str = "\"infra2\" was not elected: voters ignore candidates for an election timeout after hearing from \
     the leader \"infra1\". To replace a healthy leader, use etcdctl move-leader\n";
@@ -67,20 +67,6 @@ fn failed_elect_reports_through_stderr_and_its_exit_status() {
     );
     let succeeds = "sim kill infra1; sleep 2; sim elect infra2 2>&1; echo $?";
     assert_eq!(stdout_of(&mut session, succeeds), "0\n");
-}
-
-#[test]
-fn failed_elect_is_silent_in_a_script_of_version_7() {
-    let replay = |version: u32| {
-        let text = format!(
-            "etcdscope {version} release=3.7 seed=10 members=3\n\
-             5s $ sim elect infra2; echo status $?\nend 7s\n"
-        );
-        terminal_text(&Session::from_script(&text).expect("the script replays"))
-    };
-    let (released, current) = (replay(7), replay(8));
-    assert!(released.contains("status 0\n") && !released.contains("not elected"));
-    assert!(current.contains(&format!("{LEADER_IN_TOUCH}status 1\n")));
 }
 
 fn step_downs_after(commands: &str) -> Vec<String> {

@@ -83,23 +83,6 @@ fn force_new_cluster_restores_the_quorum() {
 }
 
 #[test]
-fn version_8_gets_better_advice_with_the_released_hash() {
-    let script = "etcdscope 8 release=3.7\n5s $ sim kill infra3\n\
-        6s $ etcd --name infra3 --force-new-cluster\n7s $ systemctl stop etcd\nend 8s\n";
-    let session = Session::from_script(script).expect("the script is valid");
-    let text = terminal_text(&session);
-    assert!(
-        text.contains("sim restart infra3 --force-new-cluster"),
-        "{text}"
-    );
-    assert!(
-        text.contains("goreman run stop NAME") && !text.contains("is down:"),
-        "{text}"
-    );
-    assert_eq!(session.hash(), 0x3ad2_aa7e_c68e_13f7);
-}
-
-#[test]
 fn a_member_without_data_is_not_suggested_for_a_restart() {
     let mut session = session_without("infra1");
     run(&mut session, "sim disk infra1 wipe");

@@ -441,7 +441,6 @@ fn replaying_grpc_client_calls_does_not_resend_their_responses() {
     client.put("a", "1");
     client.put("a", "\u{0}2");
     let script = client.session.script();
-    assert!(script.starts_with("etcdscope 9 "), "{script}");
     let replayed = Session::from_script(&script).expect("the session's own script replays");
     assert_eq!(replayed.hash(), client.session.hash());
 

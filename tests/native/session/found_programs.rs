@@ -18,9 +18,8 @@ func main() {{
     )
 }
 
-fn replay(version: u64, program: &str, line: &str) -> Session {
-    let script =
-        format!("etcdscope {version} release=3.7\n5s file a.go {program:?}\n$ {line}\nend 20s\n");
+fn replay(program: &str, line: &str) -> Session {
+    let script = format!("etcdscope 10 release=3.7\n5s file a.go {program:?}\n$ {line}\nend 20s\n");
     Session::from_script(&script).expect("the script replays")
 }
 
@@ -48,7 +47,7 @@ fn authors_address_leads_to_a_member_with_one_notice() {
         ("0.0.0.0:49153", 2379),
         ("127.0.0.1:20002", 2379),
     ] {
-        let session = replay(7, &program, &format!("go run a.go '{address}' &"));
+        let session = replay(&program, &format!("go run a.go '{address}' &"));
         let output = session.shell_lines_from("shell 1", 0);
         let notice = format!(
             "note: \"{address}\" is not in this cluster, so the program connects to the member at \"127.0.0.1:{port}\""
@@ -78,7 +77,7 @@ fn stopped_members_and_unrelated_ports_still_fail() {
         ("sim stop infra1; sleep 5; go run a.go a:2379 b:2379", true),
     ] {
         assert_eq!(
-            has_written(&replay(7, &program(CLIENT, ""), line)),
+            has_written(&replay(&program(CLIENT, ""), line)),
             succeeds,
             "{line}"
         );
@@ -86,7 +85,7 @@ fn stopped_members_and_unrelated_ports_still_fail() {
 }
 
 #[test]
-fn what_failed_before_script_version_7_still_writes_nothing_there() {
+fn programs_with_other_addresses_and_import_paths_run() {
     let local = "go run a.go localhost:2379";
     let same_types = "var _ *mvccpb.KeyValue = (&clientv3.Event{}).Kv";
     for (imports, statement, line) in [
@@ -116,16 +115,14 @@ fn what_failed_before_script_version_7_still_writes_nothing_there() {
             local,
         ),
     ] {
-        let writes = [5, 6, 7]
-            .map(|version| has_written(&replay(version, &program(imports, statement), line)));
-        assert_eq!(writes, [false, false, true], "{imports}: {line}");
+        let session = replay(&program(imports, statement), line);
+        assert!(has_written(&session), "{imports}: {line}");
     }
 }
 
 #[test]
 fn unsupported_etcd_package_is_named_with_its_line() {
     let mut session = replay(
-        7,
         &program("\n\n\"github.com/etcd-io/etcd/embed\"", ""),
         "true",
     );
@@ -147,9 +144,8 @@ fn typed_docker_command_names_its_equivalent() {
     );
 }
 
-/// The hash is that of the last release that wrote version 7.
 #[test]
-fn locks_keep_their_bugs_before_script_version_8() {
+fn locks_are_fair_and_a_failed_unlock_is_not_repeated() {
     let program = r#"package main
 import ("context"; "fmt"; "sync"; "time"; v3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/client/v3/concurrency"; recipe "go.etcd.io/etcd/client/v3/experimental/recipes")
@@ -172,14 +168,7 @@ func main() {
 	cli.KV = broken{cli.KV}
 	fmt.Println(lock.Unlock(), lock.Unlock())
 }"#;
-    let [old, new] = [7, 8].map(|version| replay(version, program, "go run a.go"));
-    assert!(
-        terminal_text(&old).ends_with(
-            "waiter wrote at 7\nwaiter wrote at 13\ncontext canceled context canceled\n"
-        )
-    );
-    assert_eq!(old.hash(), 0xa2bc_6453_470e_1176);
-    let printed = terminal_text(&new);
+    let printed = terminal_text(&replay(program, "go run a.go"));
     assert!(
         printed.ends_with("waiter wrote at 4\nwaiter wrote at 10\ncontext canceled <nil>\n"),
         "{printed}"
@@ -188,7 +177,7 @@ func main() {
 
 #[test]
 fn etcd_prints_its_version() {
-    let mut session = replay(7, "", "true");
+    let mut session = replay("", "true");
     assert_eq!(
         stdout_of(&mut session, "etcd -version | grep etcd"),
         "etcd Version: 3.7.4\n"
@@ -207,7 +196,7 @@ func main() {
     println(s[1:], s[:1:2], none, 5)
     println(e, any(s), any(p), errors.New("x"))
 }"#;
-    let mut session = replay(7, program, "true");
+    let mut session = replay(program, "true");
     let printed = stdout_of(&mut session, "go run a.go 2>&1");
     let address = regex_lite::Regex::new("0x[1-9a-f][0-9a-f]*").expect("the pattern is valid");
     assert_eq!(
@@ -218,7 +207,7 @@ func main() {
 
 #[test]
 fn source_in_another_encoding_is_rejected_with_the_reason() {
-    let mut session = replay(7, "", "true");
+    let mut session = replay("", "true");
     let source = |text: &[u8]| [b"package main; func main() { print(\"", text, b"\") }"].concat();
     let utf16 = source(b"a").into_iter().flat_map(|byte| [byte, 0]);
     for bytes in [

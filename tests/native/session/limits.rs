@@ -1,15 +1,9 @@
-//! A command that reaches a limit of the simulator says so, and writes nothing wrong. Inputs from before
-//! script version 6 keep the writes that they made.
-
-use session::{Seek, script::Style};
+//! A command that reaches a limit of the simulator says so, and writes nothing wrong.
 
 use super::*;
 
-fn replay(version: u64, lines: &str) -> Session {
-    Session::from_script(&format!(
-        "etcdscope {version} release=3.7\n5s $ {lines}\nend 20s\n"
-    ))
-    .expect("the script replays")
+fn replay(lines: &str) -> Session {
+    Session::from_script(&format!("5s $ {lines}\nend 20s\n")).expect("the script replays")
 }
 
 /// Returns each key with the length of its value.
@@ -51,6 +45,7 @@ fn line_that_reaches_a_limit_stops_before_a_wrong_write() {
             "64 KiB",
         ),
         ("etcdctl put k </dev/urandom", "64 KiB"),
+        ("etcdctl put k </dev/zero", "64 KiB"),
         ("etcdctl put k $(printf %.70000f 1)", "60,000"),
         ("printf -v x %.70000f 1; etcdctl put k $x", "60,000"),
         (
@@ -91,25 +86,13 @@ fn line_that_reaches_a_limit_stops_before_a_wrong_write() {
             "1,000,000 steps",
         ),
     ] {
-        let session = replay(6, line);
+        let session = replay(line);
         assert!(
             terminal_text(&session).contains(limit),
             "{line}: {}",
             terminal_text(&session)
         );
         assert_eq!(keys_and_lengths(&session), [], "{line}");
-        if !line.contains("{1..400}") {
-            assert_eq!(keys_and_lengths(&replay(5, line)).len(), 1, "{line}");
-        }
-    }
-}
-
-#[test]
-fn redirection_from_dev_zero_reaches_the_limit_from_version_8_on() {
-    for (version, message) in [(7, "No such file or directory"), (8, "64 KiB")] {
-        let session = replay(version, "etcdctl put k </dev/zero");
-        assert!(terminal_text(&session).contains(message), "{version}");
-        assert_eq!(keys_and_lengths(&session), [], "{version}");
     }
 }
 
@@ -147,11 +130,7 @@ fn wait_works_after_more_than_1000_background_jobs() {
         "(sleep 9; exit 3) & slow=$!; for i in {1..1100}; do true & sleep 0.001; done; \
          wait $slow; [ $? = 3 ] && etcdctl put k v",
     ] {
-        assert_eq!(
-            [5, 6].map(|version| keys_and_lengths(&replay(version, line)).len()),
-            [0, 1],
-            "{line}"
-        );
+        assert_eq!(keys_and_lengths(&replay(line)).len(), 1, "{line}");
     }
 }
 
@@ -162,14 +141,10 @@ fn long_bracket_expressions_and_reference_chains_work() {
         "v0=end; for i in {1..20}; do declare -n v$i=v$((i - 1)); done; \
          [ $v20 = end ] && etcdctl put k v",
     ] {
-        assert_eq!(
-            [5, 6].map(|version| keys_and_lengths(&replay(version, line)).len()),
-            [0, 1],
-            "{line}"
-        );
+        assert_eq!(keys_and_lengths(&replay(line)).len(), 1, "{line}");
     }
     let cycle = "declare -n a=b b='a[0]'; echo $a; etcdctl put k v";
-    assert_eq!(keys_and_lengths(&replay(6, cycle)).len(), 1);
+    assert_eq!(keys_and_lengths(&replay(cycle)).len(), 1);
 }
 
 #[test]
@@ -179,60 +154,26 @@ fn refusal_states_the_limit() {
         ("echo a >&200", "up to 15"),
         ("sim fill 300000 keys", "200000"),
     ] {
-        assert!(terminal_text(&replay(6, line)).contains(limit), "{line}");
+        assert!(terminal_text(&replay(line)).contains(limit), "{line}");
     }
 }
 
 #[test]
 fn printf_xargs_and_watch_do_what_their_arguments_say() {
     let watch = "watch -n 5 etcdctl put k v";
-    assert_eq!(
-        [5, 6].map(|version| replay(version, watch).state().revision),
-        [9, 4]
-    );
-    for (line, lengths) in [
-        ("printf %0100000d 0 | etcdctl put k", [60_000, 100_000]),
+    assert_eq!(replay(watch).state().revision, 4);
+    for (line, length) in [
+        ("printf %0100000d 0 | etcdctl put k", 100_000),
         (
             "seq 6000 | xargs -n 6000 echo | head -1 | etcdctl put k",
-            [23_893, 28_893],
+            28_893,
         ),
     ] {
-        assert_eq!(
-            [5, 6].map(|version| keys_and_lengths(&replay(version, line))[0].1),
-            lengths,
-            "{line}"
-        );
+        assert_eq!(keys_and_lengths(&replay(line))[0].1, length, "{line}");
     }
     assert!(
         stderr_of(&mut ready_session(), "watch -n soon etcdctl get k")
             .contains("'watch: failed to parse argument: soon'".trim_matches('\''))
-    );
-}
-
-#[test]
-fn continued_version_5_session_keeps_its_writes_through_saving_and_rewinding() {
-    let mut session = replay(5, "etcdctl put old{1..200000} v");
-    let saved = |session: &Session| {
-        session
-            .to_script()
-            .expect("it is short")
-            .to_text(Style::Short)
-    };
-    assert!(saved(&session).starts_with("etcdscope 5 "));
-    stderr_of(&mut session, "etcdctl put new{1..200000} v");
-    let script = saved(&session);
-    assert!(
-        script.starts_with("etcdscope 9 ") && script.contains("input-format 5\n"),
-        "{script}"
-    );
-    let mut reopened = Session::from_script(&script).expect("the script replays");
-    assert_eq!(reopened.hash(), session.hash());
-    reopened
-        .seek(Seek::To(Micros::from_secs(6)))
-        .expect("it rewinds");
-    assert_eq!(
-        keys_and_lengths(&reopened),
-        [("old{1..200000}".to_owned(), 1)]
     );
 }
 
@@ -246,7 +187,7 @@ fn etcd_flags_without_effect_get_a_note() {
     ] {
         let line = format!("sim kill infra2; etcd --name infra2 {flags}");
         assert_eq!(
-            terminal_text(&replay(6, &line))
+            terminal_text(&replay(&line))
                 .matches("no effect here")
                 .count(),
             notes,

@@ -140,7 +140,7 @@ fn run(session: &mut Session, line: &str) -> Report {
 
 /// Returns all text in the first shell's terminal.
 fn terminal_text(session: &Session) -> String {
-    let lines = session.shell_lines_from(SHELL, 0);
+    let lines = session.shell_lines_from("api", 0);
     lines.iter().flat_map(|line| [&line.text, "\n"]).collect()
 }
 
@@ -161,8 +161,10 @@ fn stderr_of(session: &mut Session, line: &str) -> String {
     String::from_utf8(report.stderr).expect("the output is UTF-8")
 }
 
-/// Whether the first shell has printed `text` as a notice, which the app translates.
+/// Whether [`run`] has printed `text` as a notice, which the app translates.
 fn is_notice(session: &Session, text: &str) -> bool {
-    let lines = session.shell_lines_from(SHELL, 0);
-    lines.iter().any(|line| line.notice.is_some() && line.text == text)
+    let lines = session.shell_lines_from("api", 0);
+    lines
+        .iter()
+        .any(|line| line.notice.is_some() && line.text == text)
 }

@@ -257,19 +257,18 @@ fn defragmenting_on_a_full_disk_fails_but_the_member_keeps_running() {
 }
 
 #[test]
-fn scripts_carry_stalling_from_version_9_on() {
-    let mut session = new_cluster("");
-    stdout_of(&mut session, "sim isolate infra3; sleep 1");
-    let script = session.script();
-    assert!(
-        script.starts_with("etcdscope 9 ") && script.contains(" cuts=stall"),
-        "{script}"
-    );
-    let replayed = Session::from_script(&script).expect("the script replays");
-    assert_eq!(replayed.hash(), session.hash());
-    let error = Session::from_script("etcdscope 8 release=3.7 cuts=stall\n").expect_err("too old");
-    assert!(
-        error.to_string().contains("needs script version 9"),
-        "{error}"
-    );
+fn script_names_its_cuts_only_if_they_are_not_the_default() {
+    for (settings, is_named) in [
+        ("", false),
+        ("cuts=drop", true),
+        ("raft=paper", false),
+        ("raft=paper cuts=stall", true),
+    ] {
+        let mut session = new_cluster(settings);
+        stdout_of(&mut session, "sim isolate infra3; sleep 1");
+        let script = session.script();
+        assert_eq!(script.contains("cuts="), is_named, "{script}");
+        let replayed = Session::from_script(&script).expect("the script replays");
+        assert_eq!(replayed.hash(), session.hash());
+    }
 }

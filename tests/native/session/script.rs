@@ -167,7 +167,7 @@ fn playback_in_small_steps_reaches_the_same_state() {
 #[test]
 fn handwritten_script_parses_and_replays() {
     let text = "\
-etcdscope 1 seed=10 members=3
+etcdscope 10 seed=10 members=3
 # a comment
 5s $ etcdctl put hello world
 open two
@@ -201,14 +201,14 @@ end 7s
     );
     let text = session.script();
     assert!(
-        text.starts_with("etcdscope 2 seed=10 members=3\n5.000s $ etcdctl put"),
+        text.starts_with("etcdscope 10 release=3.7 seed=10 members=3\n5.000s $ etcdctl put"),
         "{text}"
     );
     assert!(
         text.contains("\n5.500s \"shell 1\" $ put hello <<EOF\n|a text\n|EOF\n"),
         "{text}"
     );
-    assert!(text.contains("\nend 7.000s\nhash "), "{text}");
+    assert!(text.contains("\nend 7.000s\nresult-checksums "), "{text}");
 }
 
 #[test]
@@ -233,11 +233,7 @@ fn invalid_script_reports_the_line_and_reason() {
         ("+1 run a 1 b", 1, "missing"),
         ("+1 run a x", 1, "a number"),
         ("+1 open", 1, "missing argument"),
-        (
-            "input-format 3",
-            1,
-            "input-format must be a number from 4 to 9",
-        ),
+        ("typed-ids 3:ff", 1, "expected IDs"),
         ("end soon", 1, "end needs a time"),
         (
             "etcdscope 1 sed=7",
@@ -260,8 +256,8 @@ fn invalid_script_reports_the_line_and_reason() {
     }
     let error_kind = |text: &str| Script::parse(text).map_err(|error| error.why);
     assert_eq!(
-        error_kind("etcdscope 10"),
-        Err(ScriptErrorKind::Version("10".to_owned()))
+        error_kind("etcdscope 11"),
+        Err(ScriptErrorKind::Version("11".to_owned()))
     );
     assert_eq!(
         error_kind("99999999999s $ a"),
@@ -394,7 +390,7 @@ fn playback_up_to_error_keeps_the_inputs_before_the_invalid_line() {
         let selection = playback.script().selection.clone();
         (wrong, playback.into_session().inputs().len(), selection)
     };
-    let text = "5s $ put a 1\n+9 open two\n+1 LINE\n+5 two $ get a\nend 9s\nselect it\nhash 0\n";
+    let text = "5s $ put a 1\n+9 open two\n+1 LINE\n+5 two $ get a\nend 9s\nselect it\n";
     let with = |line| text.replace("LINE", line);
     assert_eq!(play_until_error(&with("^C")), (None, 4, "it".to_owned()));
     for wrong in ["dance", "open two", "\"", "sim kill nobody"] {
@@ -405,7 +401,7 @@ fn playback_up_to_error_keeps_the_inputs_before_the_invalid_line() {
         );
     }
     assert_eq!(
-        play_until_error("etcdscope 9\n5s $ put a 1"),
+        play_until_error("etcdscope 11\n5s $ put a 1"),
         (Some(1), 0, String::new())
     );
 }

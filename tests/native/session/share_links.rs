@@ -157,8 +157,9 @@ fn damaged_links_are_detected() {
         let mut bytes = link.clone().into_bytes();
         bytes[index] = if bytes[index] == b'A' { b'B' } else { b'A' };
         let changed = String::from_utf8(bytes).expect("the link is ASCII");
-        // Some bits only affect the encoding, so changing them leaves the script unchanged.
-        let same = decode_link(&changed).is_ok_and(|decoded| Ok(decoded) == decode_link(&link));
+        // Some bits only affect the encoding, or the checksums that a later release compares.
+        let same = replay_link(&changed)
+            .is_ok_and(|playback| playback.into_session().hash() == session.hash());
         assert!(same || damaged(&changed) != Ok(false), "letter {index}");
     }
 }

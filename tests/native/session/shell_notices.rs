@@ -6,7 +6,7 @@ use super::*;
 #[track_caller]
 fn run_with_notice(line: &str, subject: &str) -> Report {
     let mut session = ready_session();
-let report = run(&mut session, line);
+    let report = run(&mut session, line);
     let stderr = String::from_utf8_lossy(&report.stderr);
     let notice = stderr.lines().next().unwrap_or_default();
     assert!(is_notice(&session, notice), "{line}: {stderr}");
@@ -77,16 +77,4 @@ fn variables_that_etcdctl_does_not_get_are_reported() {
     assert_eq!(run_with_notice(line, "ETCDCTL_WRITE_OUT").stdout, b"OK\n");
     let report = run(&mut ready_session(), "ETCDCTL_API=3 sudo etcdctl put a 1");
     assert_eq!(report.stderr, b"");
-}
-
-#[test]
-fn version_8_scripts_keep_their_empty_variables() {
-    let line = r#"export A=1; timeout 1 bash -c 'true; eval "echo \$PIPESTATUS\$HISTCMD"'; sudo printenv A"#;
-    let script = format!("etcdscope 8 release=3.7\n5s $ {line}\nend 6s\n");
-    let session = Session::from_script(&script).expect("the script is valid");
-    let report = session.output(SHELL).expect("the line ran");
-    assert_eq!(
-        (&report.stdout[..], &report.stderr[..]),
-        (&b"\n1\n"[..], &b""[..])
-    );
 }

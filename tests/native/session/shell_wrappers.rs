@@ -127,40 +127,6 @@ fn option_that_only_the_simulator_lacks_is_not_called_invalid() {
 }
 
 #[test]
-fn scripts_before_version_8_keep_their_failures() {
-    let lines = "5s $ echo a > f; chmod 000 f; sudo cat f || echo a | grep -P a || ssh depot 'echo a'\nend 6s\n";
-    let exit = |version: u8| {
-        let session = Session::from_script(&format!("etcdscope {version} release=3.7\n{lines}"));
-        session
-            .expect("the script is valid")
-            .output(SHELL)
-            .and_then(|report| report.exit)
-    };
-    assert_eq!([7, 8].map(exit), [Some(127), Some(0)]);
-}
-
-#[test]
-fn version_8_script_needs_a_release() {
-    let error =
-        Session::from_script("etcdscope 8 members=1\n").expect_err("the header has no release");
-    assert!(error.to_string().contains("add release=3.7"), "{error}");
-
-    let mut continued = Session::from_script("etcdscope 7\nend 5s\n").expect("the script is valid");
-    stdout_of(&mut continued, "etcdctl put a 1");
-    let script = continued
-        .to_script()
-        .expect("the session is short")
-        .to_text(session::script::Style::Short);
-    assert!(script.starts_with("etcdscope 9 release=legacy"), "{script}");
-    assert_eq!(
-        Session::from_script(&script)
-            .expect("the script is valid")
-            .hash(),
-        continued.hash()
-    );
-}
-
-#[test]
 fn repl_member_restarts_with_other_flags() {
     let restart = "sim stop node1\netcd --name node1 --auto-compaction-retention=5s &\nsleep 5\netcdctl put a 1";
     let output = crate::cli::workspace::Workspace::new()

@@ -4,6 +4,7 @@ mod browser_apis;
 pub(crate) mod layers;
 mod rules;
 mod test_targets;
+mod versions;
 
 use std::{
     fs,

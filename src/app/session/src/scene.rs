@@ -117,7 +117,7 @@ pub(super) enum TimelineEvent {
     /// The command with this run ID was given the ID of a new lease or member.
     CreatedId(u64, u64),
     /// The command with this run ID ended, and its result has this checksum.
-    Result(u64, u16),
+    Result(u64, u8),
     /// A shell echoed this command line, whether or not it starts a program.
     Typed(Arc<CommandRecord>, Arc<Line>),
     /// A command received a response, which explains its next output.

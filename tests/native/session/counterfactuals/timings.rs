@@ -153,15 +153,3 @@ fn either_of_two_racing_puts_can_remain() {
         &subject_with(&session, "put b")
     ));
 }
-
-#[test]
-fn an_older_script_version_rejects_the_new_inputs() {
-    for line in ["reseed-timings 1", "crash-leader-after appended 1 1"] {
-        let script = |version| format!("etcdscope {version} release=3.7\n5s {line}\n");
-        assert!(Session::from_script(&script(9)).is_ok());
-        let error = Session::from_script(&script(8))
-            .err()
-            .map(|error| error.to_string());
-        assert!(error.is_some_and(|error| error.contains("needs script version 9")));
-    }
-}

@@ -9,20 +9,20 @@ use crate::{
 };
 use units::{Arrange, Map, Set, StateHash};
 
-/// The number of hex digits in a checksum. One change in 4,096 goes unnoticed.
-const DIGITS: usize = 3;
+/// The number of hex digits in a checksum. They lengthen a link, so one change in 256 is left to the state hash.
+const DIGITS: usize = 2;
 
 /// The place of a checksum for a command that has not finished.
-const UNFINISHED: &str = "---";
+const UNFINISHED: &str = "--";
 
 /// A keyframe keeps only the end of a long output, so a checksum covers no more than this many bytes.
 const CHECKED_BYTES_MAX: usize = 64 * 1024;
 
 /// Returns the checksum of a command's exit code and standard output. Links store it, so it must never change.
-pub(crate) fn result_checksum(Report { exit, stdout, .. }: &Report) -> u16 {
+pub(crate) fn result_checksum(Report { exit, stdout, .. }: &Report) -> u8 {
     let end = &stdout[stdout.len().saturating_sub(CHECKED_BYTES_MAX)..];
     let code = exit.unwrap_or_default().cast_unsigned();
-    (StateHash::new().u64(code.into()).bytes(end).finish() >> (64 - 4 * DIGITS)) as u16
+    (StateHash::new().u64(code.into()).bytes(end).finish() >> (64 - 4 * DIGITS)) as u8
 }
 
 /// A lease or member ID that a command returned, and that the user typed later.
@@ -65,7 +65,7 @@ impl Branch {
     /// Returns the checksum of each of the branch's own commands.
     pub(super) fn result_checksums(&self) -> String {
         let results = self.chronicle.results.iter();
-        let by_run: Map<u64, u16> = results
+        let by_run: Map<u64, u8> = results
             .map(|result| (result.run, result.checksum))
             .collect();
         let mut text = String::new();

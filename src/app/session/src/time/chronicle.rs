@@ -92,7 +92,7 @@ pub(crate) struct CreatedId {
 pub(crate) struct CommandResult {
     pub(crate) at: Position,
     pub(crate) run: u64,
-    pub(crate) checksum: u16,
+    pub(crate) checksum: u8,
 }
 
 /// The events of one branch.
