@@ -277,10 +277,10 @@ fn saved_tour_resumes_at_the_start_of_the_scene_that_was_playing() {
 }
 
 /// Returns the guide and the session as a reload restores them.
-fn reload(guide: &Player, session: &Session) -> (Player, Session) {
+fn reload(lesson: Arc<Lesson>, guide: &Player, session: &Session) -> (Player, Session) {
     let mut restored = replay_branch(session);
-    let resumed = Player::decode(parse_tour(), &guide.encode(), &mut restored)
-        .expect("the encoded guide decodes");
+    let resumed =
+        Player::decode(lesson, &guide.encode(), &mut restored).expect("the encoded guide decodes");
     (resumed, restored)
 }
 
@@ -301,7 +301,7 @@ fn reload_during_any_stage_keeps_the_readers_commands_and_finishes_the_stage() {
                 continue;
             }
             submit(&mut session, SHELL, "etcdctl put mine 1");
-            let (mut resumed, mut restored) = reload(&guide, &session);
+            let (mut resumed, mut restored) = reload(parse_tour(), &guide, &session);
             let moment = format!("{} after {steps} steps", stage_of(&guide).title.en);
             assert_eq!(restored.hash(), session.hash(), "{moment}");
             guide.skip(&mut session).expect("the stage ends");
@@ -320,7 +320,13 @@ fn reload_during_any_stage_keeps_the_readers_commands_and_finishes_the_stage() {
 
 #[test]
 fn reload_keeps_a_write_that_the_tour_has_postponed() {
-    let (mut guide, mut session) = start_tour(Micros::ZERO);
+    // The tour renumbers its revisions after a reader's write. Only with literal numbers must it rewind.
+    let mut tour = Arc::unwrap_or_clone(parse_tour());
+    for step in &mut tour.steps {
+        (step.conditions, step.citations) = Default::default();
+    }
+    let (tour, (_, mut session)) = (Arc::new(tour), start_tour(Micros::ZERO));
+    let mut guide = Player::new(Arc::clone(&tour), &session);
     let mut reloads = 0;
     while !guide.is_at_end() {
         let (mut trial, mut copy) = (guide.clone(), session.clone());
@@ -328,7 +334,7 @@ fn reload_keeps_a_write_that_the_tour_has_postponed() {
         let was_written = stored_value(&copy, "mine").is_some();
         trial.press(&mut copy).expect("the stage starts");
         if was_written && stored_value(&copy, "mine").is_none() {
-            let (mut resumed, mut restored) = reload(&trial, &copy);
+            let (mut resumed, mut restored) = reload(Arc::clone(&tour), &trial, &copy);
             play_tour_until_scene("That is etcd", &mut resumed, &mut restored);
             assert_eq!(
                 stored_value(&restored, "mine").as_deref(),

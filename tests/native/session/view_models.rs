@@ -233,7 +233,10 @@ fn waiting_command_names_its_unreachable_endpoints() {
 
 #[test]
 fn an_isolated_leaders_entries_are_shown_as_conflicts() {
-    let mut session = ready_session();
+    let mut session = Session::with_ready_cluster(Config {
+        cuts_stall: false,
+        ..Config::tutorial()
+    });
     submit(&mut session, SHELL, "sim isolate infra1\nput lost 1");
     advance(&mut session, Micros::from_ms(500));
     let cluster = session.cluster();

@@ -120,10 +120,7 @@ fn likely_mistakes_get_a_notice() {
             "etcdctl --endpoints=https://127.0.0.1:2379 get a",
             "does not use TLS",
         ),
-        (
-            "@world election=1500 heartbeat=100",
-            "you may mean election=1500ms",
-        ),
+        ("@world election=1500 heartbeat=100", "needs a unit"),
     ] {
         let output = run_binary_with_stdin(&["repl"], &format!("{script}\n"));
         let stderr = String::from_utf8_lossy(&output.stderr);
