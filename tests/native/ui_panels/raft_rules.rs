@@ -47,11 +47,13 @@ fn every_setting_has_a_label_and_its_values_round_trip() {
             let setting = format!("{name}={value}");
             let config = script::parse_config(&setting).expect("the setting parses");
             let formatted = script::format_config(&config, false);
-            // The first value is the default and is omitted from scripts. The release is the
-            // exception, because a script without one is treated as an old script.
-            let is_omitted = index == 0 && *name != "release";
-            let expected = if is_omitted { "" } else { setting.as_str() };
-            assert_eq!(formatted, expected);
+            // The first value is the default, which scripts omit. They always name the release.
+let expected = match index {
+_ if *name == "release" => setting,
+0 => "release=3.7".to_owned(),
+_ => format!("release=3.7 {setting}"),
+};
+assert_eq!(formatted, expected);
         }
     }
 }
