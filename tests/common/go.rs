@@ -88,7 +88,9 @@ fn format_as_golden(session: &Session, report: &Report, code: i32) -> String {
         text.push_str("\n~\n");
     }
     for line in String::from_utf8_lossy(&report.stderr).lines() {
-if notices.iter().any(|notice| notice.text == line) || line.ends_with(gomachine::CAPACITY_WARNING) {
+        if notices.iter().any(|notice| notice.text == line)
+            || line.ends_with(gomachine::CAPACITY_WARNING)
+        {
             continue;
         }
         let line = mask_log_timestamp(line);

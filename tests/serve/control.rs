@@ -94,8 +94,8 @@ fn fast_and_etcd_flags_become_cluster_settings() {
     let (_, recording) = TestServer::start_with_flags(&flags).recording();
     for setting in [
         "link=0+0 client-link=0+0 sync=0+0 apply=0",
-        "heartbeat=10000 election=100000 snapshot-count=7 pre-vote=false",
-        "auth-token-ttl=2000000",
+        "heartbeat=10ms election=100ms snapshot-count=7 pre-vote=false",
+        "auth-token-ttl=2s",
     ] {
         assert!(recording.contains(setting), "{setting}: {recording}");
     }

@@ -16,7 +16,7 @@ const RULES: [(&str, &str); 5] = [
         "orders format versions",
     ),
     (
-        r#""(etcdscope( homework| sheet)?|format) [1-9]"#,
+        r#""etcdscope( homework| sheet)? [1-9]"#,
         "spells out a format version",
     ),
     (

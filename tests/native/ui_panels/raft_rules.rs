@@ -48,12 +48,12 @@ fn every_setting_has_a_label_and_its_values_round_trip() {
             let config = script::parse_config(&setting).expect("the setting parses");
             let formatted = script::format_config(&config, false);
             // The first value is the default, which scripts omit. They always name the release.
-let expected = match index {
-_ if *name == "release" => setting,
-0 => "release=3.7".to_owned(),
-_ => format!("release=3.7 {setting}"),
-};
-assert_eq!(formatted, expected);
+            let expected = match index {
+                _ if *name == "release" => setting,
+                0 => "release=3.7".to_owned(),
+                _ => format!("release=3.7 {setting}"),
+            };
+            assert_eq!(formatted, expected);
         }
     }
 }

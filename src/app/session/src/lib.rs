@@ -274,12 +274,6 @@ impl Session {
         self.scene.world.has_redis()
     }
 
-    /// Returns whether the most recent request is a `put` that has received its response.
-    pub fn last_request_is_answered_put(&self) -> bool {
-        let last = self.scene.exchanges.values().last();
-        last.is_some_and(|exchange| exchange.is_answered_put())
-    }
-
     /// Returns the faults that a command such as `sim kill infra1` injects, or `None` for any other
     /// command.
     pub fn parse_faults(&self, line: &str) -> Option<Vec<sim::Fault>> {

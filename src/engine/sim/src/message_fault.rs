@@ -35,7 +35,15 @@ impl World {
             .packets_in_flight()
             .into_iter()
             .find(|packet| packet.id == id);
-        let packet = found.ok_or(FaultError::NoSuchMessage(id))?;
+        let Some(packet) = found else {
+            let stalled = self.stalled_packets().find(|packet| packet.id == id);
+            return Err(match (stalled, action) {
+                (Some(&Packet { from, to, .. }), PacketAction::Deliver) => {
+                    FaultError::CutLink { from, to }
+                }
+                _ => FaultError::NoSuchMessage(id),
+            });
+        };
         let (from, to, held) = (packet.from, packet.to, packet.held.is_some());
         let now = self.now;
         match action {

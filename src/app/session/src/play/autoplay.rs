@@ -2,7 +2,7 @@
 //! any step.
 
 use super::expectations::first_printed_at;
-use crate::{Input, Refusal, Session, play, time::Position, view::LineKind};
+use crate::{Input, Refusal, Session, play, time::Position};
 use lesson::{Lesson, Step};
 use units::Micros;
 
@@ -92,16 +92,7 @@ pub(super) fn prepare_step(
         .try_for_each(|task| play::set_up_task(session, task))
 }
 
-impl Session {
-    /// Returns whether no command has been typed in any open shell.
-    pub fn has_no_typed_commands(&self) -> bool {
-        let mut shells = self.scene.shells();
-        shells.all(|shell| {
-            let mut lines = shell.transcript.lines_from(0);
-            lines.all(|line| line.kind != LineKind::Command)
-        })
-    }
-}
+impl Session {}
 
 /// Plays a lesson step: first its guided stages (scripted parts that play in sequence), then
 /// its commands. Then advances time until the step is complete or the wait times out.

@@ -1,5 +1,4 @@
-//! Plays the lessons of the `lesson` crate in a session, and checks their conditions. This module is
-//! internal. [`crate::lesson`] has the released API.
+//! Plays the lessons of the `lesson` crate in a session, and checks their conditions.
 //!
 //! Progress is a pure function of
 //! the session at the current playhead. Each `expect` states that something *has happened* (a

@@ -11,8 +11,8 @@ use crate::{
 };
 use ctl::job::Signal;
 use lesson::{
-    FIGURES, LEASE, Lesson, LessonLine, Step, base_lesson_name, is_in_course, matches_command,
-    parse_head, stored::current_name,
+    LEASE, Lesson, LessonLine, Step, is_in_course, matches_command, parse_head,
+    stored::current_name,
 };
 use sim::Config;
 use units::{Arrange, FileError, LeaseId, Micros, StateHash};
@@ -287,12 +287,6 @@ impl Session {
         }
         let name = current_name(&config.token);
         is_in_course(name).then(|| LessonSource::Course(name.to_owned()))
-    }
-
-    /// Returns whether this session runs a lesson about the Raft paper, with its rule enabled or
-    /// disabled.
-    pub fn is_raft_paper_lesson(&self) -> bool {
-        FIGURES.contains(&base_lesson_name(&self.world().config().token))
     }
 }
 

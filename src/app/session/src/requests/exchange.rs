@@ -86,10 +86,6 @@ pub(crate) struct StartedProgram {
 pub(crate) type Exchanges = Map<(u64, u32), Arc<Exchange>>;
 
 impl Exchange {
-    pub(crate) const fn is_answered_put(&self) -> bool {
-        matches!(self.request, ClientRequest::Call(Request::Put(_))) && self.responded_at.is_some()
-    }
-
     /// Returns the comparisons of a transaction that took its failure branch, and otherwise none.
     fn failed_comparisons(&self) -> &[Compare] {
         match (&self.request, self.txn_response()) {

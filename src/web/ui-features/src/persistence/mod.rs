@@ -23,7 +23,7 @@ use ui_base::platform::{
     browser,
     route::{Param, Route, Screen, history},
     storage::{
-        Key, saved_work,
+        Key,
         sessions::{self, TabRecord},
     },
 };
@@ -34,7 +34,7 @@ const UNTOUCHED_SESSION_LIFETIME_MS: u64 = 7 * 24 * 3_600_000;
 
 /// Restores this tab's sessions, opens the shared link in the URL if there is one, and starts autosaving.
 pub fn restore_and_start_autosave(host: &Host) {
-    saved_work::migrate_drafts();
+    stored::migrate_drafts();
     if stored::has_old_sessions() {
         host.set_restore_status(RestoreStatus::Restoring { percent: 0 });
         let host = host.clone();

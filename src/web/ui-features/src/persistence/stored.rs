@@ -183,3 +183,14 @@ fn read_session(script: &str, was_foreign_shown: &mut bool) -> (Summary, String)
     };
     (summary, encode_contents(script, &drafts, speed))
 }
+
+/// Moves the two drafts of releases up to `206b9e22` into the list.
+pub(super) fn migrate_drafts() {
+    for key in [Key::PreviousLessonDraft, Key::LessonDraft] {
+        if let Some(text) = key.get().filter(|text| !text.trim().is_empty())
+            && WorkKind::Draft.add("", &text).save(&text)
+        {
+            key.remove();
+        }
+    }
+}

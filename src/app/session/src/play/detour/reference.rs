@@ -26,10 +26,6 @@ impl PartialEq for Reference {
 
 impl Eq for Reference {}
 
-/// A reference never changes once it is built, so a panic cannot leave it half updated. The released
-/// `Guide` holds one, and must stay unwind safe.
-impl std::panic::RefUnwindSafe for Reference {}
-
 /// Opens `lesson` on a new cluster like that of `session`.
 pub(crate) fn reopen(lesson: &Lesson, session: &Session) -> Result<Session, Refusal> {
     match session.lesson() {

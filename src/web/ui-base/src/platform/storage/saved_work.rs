@@ -172,17 +172,6 @@ impl SavedWork {
     }
 }
 
-/// Moves the two drafts of releases up to `206b9e22` into the list.
-pub fn migrate_drafts() {
-    for key in [Key::PreviousLessonDraft, Key::LessonDraft] {
-        if let Some(text) = key.get().filter(|text| !text.trim().is_empty())
-            && WorkKind::Draft.add("", &text).save(&text)
-        {
-            key.remove();
-        }
-    }
-}
-
 fn index_without(line: &str) -> String {
     Key::SavedIndex
         .text()
