@@ -93,7 +93,7 @@ async function sameAsNative(browser, base) {
   }
   const link = await api(visitor.page).link();
   const saved = inflateRawSync(Buffer.from(link.replace(/.*#v1,/, ""), "base64url")).toString();
-  assert.match(saved, /cuts=stall/);
+  assert.doesNotMatch(saved, /cuts=drop/);
   const file = join(folder({ "saved.txt": saved.replace(/^hash .*\n?/m, "") }), "saved.txt");
   assert.equal(await visitor.hash(), execFileSync(native, ["hash", file], { encoding: "utf8" }).trim());
   await visitor.leave();

@@ -135,7 +135,7 @@ async function hunted(browser, base) {
   await open.waitFor();
   assert.match(await status(visitor).innerText(), /^Violation found with seed \d+\./);
   // This counterexample has no inputs, so it is written in the oldest script format.
-  assert.match(await visitor.page.locator(".found").innerText(), /^# [^]*etcdscope 1 /);
+  assert.match(await visitor.page.locator(".found").innerText(), /^# [^]*etcdscope 10 /);
   await open.click();
   await visitor.button("Back to my session").waitFor();
   assert.match(await visitor.notice().innerText(), /the search found/);

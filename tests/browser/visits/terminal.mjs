@@ -246,7 +246,7 @@ async function searchAndCopy(browser, base) {
     "etcdctl get apple", "apple", "1",
   ]);
   await visitor.shellMenu("Copy as script");
-  await visitor.until(async () => /^etcdscope 9 [^]*\$ etcdctl put pear 2\n/.test(await clipboard()),
+  await visitor.until(async () => /^etcdscope 10 [^]*\$ etcdctl put pear 2\n/.test(await clipboard()),
     "no script");
   await visitor.leave();
 }
