@@ -177,6 +177,8 @@ fn unknown_lease_id_in_an_old_script_stands_for_the_only_unnamed_lease() {
         )))
     };
     assert_eq!(keys_after("", other), ["a"]);
+    let corrected = format!("6s $ lease timetolive {granted}\n");
+    assert!(keys_after(&corrected, other).is_empty(), "the ID is a typo");
     assert!(
         keys_after("6s $ lease grant 700\n", other).is_empty(),
         "either lease may be meant"

@@ -5,9 +5,9 @@ use std::fmt::Write as _;
 
 use crate::{
     Input, Report,
-    time::{Branch, CommandStart, replace_ids_in_input},
+    time::{Branch, CommandStart, ids_in_inputs},
 };
-use units::{Arrange, Map, Set, StateHash};
+use units::{Arrange, Map, StateHash};
 
 /// The number of hex digits in a checksum. They lengthen a link, so one change in 256 is left to the state hash.
 const DIGITS: usize = 2;
@@ -92,13 +92,7 @@ impl Branch {
         if created.is_empty() {
             return Vec::new();
         }
-        let mut typed = Set::new();
-        for input in inputs {
-            replace_ids_in_input(&mut input.clone(), &mut |number| {
-                typed.insert(number);
-                None
-            });
-        }
+        let typed = ids_in_inputs(inputs);
         let mut counts: Map<u64, usize> = Map::new();
         let ids = created.iter().map(|created| {
             let index = counts.get(&created.run).copied().unwrap_or_default();

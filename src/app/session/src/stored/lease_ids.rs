@@ -1,17 +1,28 @@
 //! Follows the lease IDs that were typed in scripts up to version 9, which do not say which command
 //! returned them. An ID depends on the member that answered and on its count of requests, so a fix can change it.
 
-use crate::Session;
+use crate::{Input, Session, time::ids_in_inputs};
 use etcd::RequestIds;
-use units::{LeaseId, Map};
+use units::{LeaseId, Map, Set};
 
-/// The ID that each typed one stands for today.
 #[derive(Debug, Default)]
-pub(crate) struct LeaseIdGuesses(Map<u64, u64>);
+pub(crate) struct LeaseIdGuesses {
+    /// Every ID in the script. A lease among them needs no guess, so a typo that was corrected stays a typo.
+    typed: Set<u64>,
+    /// The ID that a typed one stands for today.
+    guesses: Map<u64, u64>,
+}
 
 impl LeaseIdGuesses {
+    pub(crate) fn new<'a>(inputs: impl Iterator<Item = &'a Input>) -> Self {
+        Self {
+            typed: ids_in_inputs(inputs),
+            guesses: Map::new(),
+        }
+    }
+
     /// Returns today's ID for a typed one. An ID that this cluster could have generated, but has not,
-    /// stands for the only live lease that no earlier input has named.
+    /// stands for the only live lease that no input names.
     pub(crate) fn follow(&mut self, typed: u64, session: &Session) -> Option<u64> {
         let chronicle = &session.branches[session.current_branch].chronicle;
         let was_granted = |id: u64| {
@@ -26,18 +37,21 @@ impl LeaseIdGuesses {
             return None;
         }
         if was_granted(typed) {
-            self.0.insert(typed, typed);
-        } else if !self.0.get(&typed).is_some_and(|id| was_granted(*id)) {
+            return None;
+        }
+        if !self.guesses.get(&typed).is_some_and(|id| was_granted(*id)) {
             let leases = world
                 .node(session.best_informed_member())?
                 .state()
                 .lessor
                 .iter();
             let live = leases.map(|(lease, _)| lease.0.cast_unsigned());
-            let mut unnamed = live.filter(|id| !self.0.values().any(|named| named == id));
+            let mut unnamed = live.filter(|id| {
+                !self.typed.contains(id) && !self.guesses.values().any(|named| named == id)
+            });
             let only = unnamed.next().filter(|_| unnamed.next().is_none())?;
-            self.0.insert(typed, only);
+            self.guesses.insert(typed, only);
         }
-        self.0.get(&typed).copied()
+        self.guesses.get(&typed).copied()
     }
 }

@@ -26,8 +26,8 @@ pub(super) use chronicle::{Chronicle, CommandStart, CommitRecord, LeaseEvent, pa
 pub use demonstration::{Demonstration, DemonstrationStep};
 pub use facts::ReplayedStep;
 pub use position::Position;
-pub(crate) use rebase::replace_ids_in_input;
 pub use rebase::{Pairing, Rebase, RebaseError, SkipReason, SkippedInput, find_generated_ids};
+pub(crate) use rebase::{ids_in_inputs, replace_ids_in_input};
 pub(super) use replay::{BranchReplay, Replay, ReplayTarget, Stop};
 pub(super) use undo::Undone;
 

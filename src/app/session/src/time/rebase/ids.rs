@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use crate::Input;
+use units::Set;
 
 /// A shorter ID was chosen by a client, and is the same everywhere.
 const GENERATED_DIGITS_MIN: usize = 12;
@@ -51,6 +52,18 @@ pub(super) fn replace_ids(text: &str, replacement: &mut dyn FnMut(u64) -> Option
         from = range.end;
     }
     replaced + &text[from..]
+}
+
+/// Returns every number in `inputs` that may be an ID.
+pub(crate) fn ids_in_inputs<'a>(inputs: impl Iterator<Item = &'a Input>) -> Set<u64> {
+    let mut found = Set::new();
+    for input in inputs {
+        replace_ids_in_input(&mut input.clone(), &mut |number| {
+            found.insert(number);
+            None
+        });
+    }
+    found
 }
 
 /// Like [`replace_ids`], for all the text of an input.

@@ -16,7 +16,7 @@ mod queries;
 
 pub use adapt::{SkipReason, SkippedInput};
 pub use ids::find_generated_ids;
-pub(crate) use ids::replace_ids_in_input;
+pub(crate) use ids::{ids_in_inputs, replace_ids_in_input};
 pub use pairing::Pairing;
 
 use std::collections::VecDeque;

@@ -1,20 +1,17 @@
 //! Replays a script incrementally into a new session.
-//!
-//! A script from an earlier release may meet other behavior. Its inputs keep their times and follow their
-//! IDs, and one that no longer applies is skipped.
+
+mod adapt;
 
 use super::{
     BranchPosition, EarlierRelease, Fork, Playhead, Script, ScriptBranch, ScriptError,
     ScriptErrorKind, ScriptInput, ScriptTime,
-    differences::describe,
     read::{self, ParsedScript},
-    save::last_input_stamp,
 };
 use crate::{
-    Input, Navigation, Position, Refusal, Seek, Session, SkipReason, SkippedInput, Stamp,
+    Navigation, Refusal, Seek, Session, SkippedInput, Stamp,
     scene::Scene,
     stored::lease_ids::LeaseIdGuesses,
-    time::{Replay, Stop, replace_ids_in_input},
+    time::{Replay, Stop},
 };
 use bytes::Bytes;
 use sim::Happened;
@@ -94,6 +91,10 @@ impl Playback {
             is_upgraded,
         }: ParsedScript,
     ) -> Self {
+        let lease_ids = match is_upgraded {
+            true => LeaseIdGuesses::new(script.inputs()),
+            false => LeaseIdGuesses::default(),
+        };
         Self {
             session: Session::new(script.config.clone()),
             script,
@@ -102,7 +103,7 @@ impl Playback {
             is_upgraded,
             differences: EarlierRelease::default(),
             skipped_indexes: vec![Vec::new()],
-            lease_ids: LeaseIdGuesses::default(),
+            lease_ids,
             branch: 0,
             next_input: 0,
             previous_stamp: Stamp::default(),
@@ -226,81 +227,6 @@ impl Playback {
         let inputs = inputs - skipped.filter(|index| **index < inputs).count();
         let position = self.locate(inputs, place)?;
         self.navigate(Navigation::Seek(Seek::At(position)))
-    }
-
-    /// Finds a position in the current branch, whose end the playhead is at. The input count decides
-    /// first, then the time, and the event count only within that instant.
-    fn locate(&mut self, inputs: usize, place: ScriptTime) -> Result<Position, ScriptError> {
-        let entries = &self.session.branches[self.session.current_branch].entries;
-        let inputs = inputs.min(entries.len());
-        let first = last_input_stamp(entries, inputs);
-        let last = entries
-            .get(inputs)
-            .map_or(self.session.scene.stamp(), |next| next.stamp);
-        let time = place.time.clamp(first.time, last.time);
-        let events = place
-            .events
-            .map(|events| first.events.saturating_add(events));
-        let events = events.unwrap_or(u64::MAX).min(last.events);
-        if place.events.is_some() && !self.is_from_earlier_release() {
-            return Ok(Position {
-                stamp: Stamp { time, events },
-                inputs,
-            });
-        }
-        self.navigate(Navigation::Seek(match time > first.time {
-            true => Seek::To(Micros(time.0 - 1)),
-            false => Seek::At(Position {
-                stamp: first,
-                inputs,
-            }),
-        }))?;
-        let mut scene = self.session.scene.clone();
-        while scene.world.event_count() < events
-            && scene.world.next_event_at().is_some_and(|due| due <= time)
-        {
-            scene.step();
-        }
-        let events = scene.world.event_count();
-        Ok(Position {
-            stamp: Stamp { time, events },
-            inputs,
-        })
-    }
-
-    /// Replaces the IDs that the user typed with those that the same commands return today.
-    fn follow_ids(&mut self, input: &mut Input) {
-        let (session, recorded) = (&self.session, &self.script.branches[self.branch].typed_ids);
-        // A skipped command changes the numbers of the later runs.
-        let can_follow = self
-            .differences
-            .skipped
-            .iter()
-            .all(|skipped| matches!(skipped.input, Input::Fault(_)));
-        replace_ids_in_input(input, &mut |id| match self.is_upgraded {
-            true => self.lease_ids.follow(id, session),
-            false => {
-                let typed = recorded.iter().find(|typed| typed.id == id && can_follow)?;
-                session.branches[session.current_branch].id_in_place_of(*typed)
-            }
-        });
-    }
-
-    /// Lists the latest input as skipped.
-    fn skip(&mut self, refusal: Refusal) {
-        let branch = &self.script.branches[self.branch];
-        let ScriptInput { place, input } = branch.inputs[self.next_input - 1].clone();
-        let index = branch.fork.map_or(0, |fork| fork.at.inputs) + self.next_input - 1;
-        self.skipped_indexes[self.branch].push(index);
-        self.differences
-            .skipped_texts
-            .push(describe(&input, &self.session.scene.member_names()));
-        self.differences.skipped.push(SkippedInput {
-            index,
-            time: place.time,
-            input,
-            reason: SkipReason::Rejected(refusal),
-        });
     }
 
     fn navigate(&mut self, navigation: Navigation) -> Result<(), ScriptError> {
