@@ -105,7 +105,14 @@ fn assert_exports_reproduce_store(name: &str, session: &Session) {
 
 #[test]
 fn exported_lessons_reproduce_the_store() {
-    for name in ["article", "leases", "lock", "txn", "partition", "queue"] {
+    for name in [
+        "article",
+        "leases",
+        "lock",
+        "core-transactions",
+        "partition",
+        "queue",
+    ] {
         let path = format!(
             "{}/src/app/lesson/src/course/{name}.story",
             env!("CARGO_MANIFEST_DIR")

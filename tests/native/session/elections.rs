@@ -22,7 +22,7 @@ fn failed_elect_says_why() {
         ("", "true"),
         ("", "sim isolate infra2"),
         (
-            "",
+            "cuts=drop",
             "sim isolate infra2; etcdctl put a 1; sim kill infra1; sim heal; sleep 2",
         ),
         ("", "sim kill infra1; sim cut infra3 > infra2; sleep 2"),

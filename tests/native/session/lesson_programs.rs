@@ -7,12 +7,12 @@ use std::{fs, path::PathBuf};
 use etcdscope::cli::lesson::load;
 use goprogram::LESSON_PROGRAMS;
 use proof::validator;
-use session::{Session, view::LineKind};
+use session::{Input, Session, view::LineKind};
 
 /// The shape of the prefix that Go's `log` package writes, with `0` for any digit.
 const LOG_TIMESTAMP: &str = "0000/00/00 00:00:00";
 
-/// The names of the Go lessons. The lesson `go-NAME` runs `NAME.go` and `NAME-fixed.go`.
+/// The names of the Go lessons. The lesson `go-NAME`, or `core-go` for `connect`, runs `NAME.go` and `NAME-fixed.go`.
 const GO_LESSON_NAMES: [&str; 6] = ["register", "watch", "connect", "restore", "retry", "paging"];
 
 fn program_files_of(name: &str) -> [String; 2] {
@@ -58,16 +58,41 @@ fn program_output(session: &Session, program: &str) -> Vec<String> {
     output
 }
 
+/// Runs the scenario that `connect.go` was recorded in. Its lesson, `core-go`, leaves the member down.
+fn play_connect_scenario() -> Session {
+    let mut session = super::ready_session();
+    for (name, source) in LESSON_PROGRAMS {
+        let (path, bytes) = ((*name).to_owned(), source.as_bytes().into());
+        session
+            .apply_input(Input::File { path, bytes })
+            .expect("the file fits");
+    }
+    for line in [
+        "go run connect.go red",
+        "sim kill infra1; (sleep 20; sim restart infra1) & go run connect.go blue",
+        "sim kill infra1; go run connect-fixed.go green",
+    ] {
+        super::run(&mut session, line);
+    }
+    session
+}
+
+fn play_lesson(name: &str) -> Session {
+    let path = format!(
+        "{}/src/app/lesson/src/course/go-{name}.story",
+        env!("CARGO_MANIFEST_DIR")
+    );
+    let lesson = load(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
+    validator::check_main_solution(&lesson).unwrap_or_else(|error| panic!("{path}: {error}"))
+}
+
 #[test]
 fn lesson_programs_print_what_they_printed_against_real_etcd() {
     for name in GO_LESSON_NAMES {
-        let path = format!(
-            "{}/src/app/lesson/src/course/go-{name}.story",
-            env!("CARGO_MANIFEST_DIR")
-        );
-        let lesson = load(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
-        let session = validator::check_main_solution(&lesson)
-            .unwrap_or_else(|error| panic!("{path}: {error}"));
+        let session = match name {
+            "connect" => play_connect_scenario(),
+            _ => play_lesson(name),
+        };
         for program in program_files_of(name) {
             let recording = fs::read_to_string(recording_path(&program))
                 .unwrap_or_else(|error| panic!("no recording of {program}: {error}"));

@@ -140,7 +140,7 @@ fn run(session: &mut Session, line: &str) -> Report {
 
 /// Returns all text in the first shell's terminal.
 fn terminal_text(session: &Session) -> String {
-    let lines = session.shell_lines_from("api", 0);
+    let lines = session.shell_lines_from(SHELL, 0);
     lines.iter().flat_map(|line| [&line.text, "\n"]).collect()
 }
 

@@ -61,6 +61,7 @@ fn record_name(lesson: &LessonSource, assignment: Option<AssignmentId>) -> Strin
 pub fn is_blank_record(name: &str, text: &str) -> bool {
     matches!(text, "" | VERSION | DISCARDED)
         || name.ends_with(ATTEMPT_ID)
+        || name.ends_with(stored::ADOPTED)
         || earns_nothing(name, text)
 }
 

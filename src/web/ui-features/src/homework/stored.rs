@@ -19,10 +19,10 @@ pub(super) const VERSION: &str = "1";
 const SINGLE_SESSION: &str = ".session";
 
 /// The suffixes of the keys that only such attempts have.
-pub(super) const SUFFIXES: [&str; 3] = [SINGLE_SESSION, ".steps", ADOPTED];
+pub(super) const SUFFIXES: [&str; 2] = [SINGLE_SESSION, ".steps"];
 
-/// Set once the answers refer to today's steps.
-const ADOPTED: &str = ".adopted";
+/// Set once the answers refer to today's steps. It outlasts the attempt, so that a discarded one stays so.
+pub(super) const ADOPTED: &str = ".adopted";
 
 /// No lesson had more editions.
 const LAST_EDITION: u32 = 4;
