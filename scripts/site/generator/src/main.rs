@@ -10,7 +10,9 @@ use std::{env, fs, path::Path, process::ExitCode};
 
 mod site;
 
-use lesson::{ANSWERS, FILES, TOUR, errors, lesson_summaries, parse, parse_answers, search_index, stored};
+use lesson::{
+    ANSWERS, FILES, TOUR, errors, lesson_summaries, parse, parse_answers, search_index, stored,
+};
 use site::{Content, Section};
 
 fn main() -> ExitCode {

@@ -3,7 +3,8 @@
 use super::{
     Content,
     document::{
-        Page, Section, app_url, lesson_link, page_url, render_figure, render_heading, render_references,
+        Page, Section, app_url, lesson_link, page_url, render_figure, render_heading,
+        render_references,
     },
     errors,
     language::{Language, escape},
@@ -44,8 +45,7 @@ pub(super) fn page(language: Language, content: &Content, index: usize) -> Page 
     );
     body += &errors::render_lesson_errors(language, &content.errors, &lesson.name);
     body += &render_references(&lesson.references, language);
-    if let Some(next) = content.lessons.get(index + 1)
-    {
+    if let Some(next) = content.lessons.get(index + 1) {
         let label = language.pick("Next: ", "下一课：");
         body += &format!(
             "<p class=\"next\">{label}{}</p>\n",

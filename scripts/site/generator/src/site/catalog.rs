@@ -55,9 +55,7 @@ pub(super) fn page(language: Language, content: &Content) -> Result<Page, String
 
 fn render_track(language: Language, content: &Content, track: Track) -> String {
     let all = content.lessons.iter().zip(&content.summaries);
-    let lessons: Vec<_> = all
-        .filter(|(_, summary)| summary.track == track)
-        .collect();
+    let lessons: Vec<_> = all.filter(|(_, summary)| summary.track == track).collect();
     let (english, chinese) = track.titles();
     let mut html = format!(
         "<section id=\"{}\">\n<h2>{}</h2>\n<dl>\n",
