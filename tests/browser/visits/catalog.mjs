@@ -64,7 +64,7 @@ async function continues(browser, base) {
     }, saved);
   const later = await Student.open(browser, base, { query: "&mode=lessons", prepare });
   assert.match(await later.byTestId("next-lesson").innerText(), /two clients write at once/);
-  assert.match(await later.byTestId("continue").innerText(), /Continue at step 2 of 3/);
+  assert.match(await later.byTestId("continue").innerText(), /Continue at step 2 of 4/);
   await later.byTestId("continue").click();
   await later.atStep(2);
   await later.leave();

@@ -84,7 +84,11 @@ async function keyboard(browser, base) {
       await student.page.keyboard.press("Enter");
     }
   }
-  await student.page.locator("[aria-live=polite]").getByText("Many keys at once").first().waitFor({ state: "attached" });
+  await student.page
+    .locator("[aria-live=polite]")
+    .getByText("Many keys at once")
+    .first()
+    .waitFor({ state: "attached" });
   await student.leave();
 }
 
@@ -144,7 +148,11 @@ async function challenge(browser, base) {
 const keepsHighlight =
   ({ hasScrollEvents }) =>
   async (browser, base) => {
-    const student = await Student.open(browser, base, { query: "&lesson=core-transactions&step=3", viewport: PHONE, lang: "zh" });
+    const student = await Student.open(browser, base, {
+      query: "&lesson=core-transactions&step=3",
+      viewport: PHONE,
+      lang: "zh",
+    });
     const { page } = student;
     if (!hasScrollEvents)
       await page.evaluate(() => addEventListener("scroll", (event) => event.stopPropagation(), true));

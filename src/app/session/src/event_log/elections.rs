@@ -21,8 +21,7 @@ struct Campaign {
     first_started: Micros,
     /// When the round is reported as failed. `None` once it has been, although votes may still arrive.
     deadline: Option<Micros>,
-    /// The members that granted their vote, and those of them whose vote has reached the candidate.
-    granted: Vec<usize>,
+    /// The members whose vote has reached the candidate.
     counted: Vec<usize>,
     refused: Vec<(usize, VoteRefusal)>,
 }
@@ -148,7 +147,6 @@ impl Elections {
                         .filter(|previous| previous.term == term)
                         .map_or(at, |previous| previous.started),
                     deadline,
-                    granted: vec![member],
                     counted: vec![member],
                     refused: Vec::new(),
                 });
@@ -188,14 +186,6 @@ impl Elections {
                 let counted = &mut self.campaigns[index].counted;
                 if !counted.contains(&voter) {
                     counted.push(voter);
-                }
-            }
-            Decision::VoteGranted { to, term, pre, .. }
-                if let Some(index) = round_of(to, term, pre) =>
-            {
-                let granted = &mut self.campaigns[index].granted;
-                if !granted.contains(&member) {
-                    granted.push(member);
                 }
             }
             Decision::VoteRefused { to, term, pre, why }
@@ -301,7 +291,7 @@ impl Campaign {
             events.push(Event::Elected(
                 name,
                 self.term.0,
-                names(&|member| self.granted.contains(member)),
+                names(&|member| self.counted.contains(member)),
             ));
         } else if votes < needed {
             events.push(match (self.is_pre_vote, silent.is_empty()) {
