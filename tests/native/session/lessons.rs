@@ -242,7 +242,7 @@ fn lesson_commands_are_marked_once_they_have_run() {
         let completed =
             validator::check_main_solution(&lesson).unwrap_or_else(|error| panic!("{error}"));
         for step in lesson.guided_steps() {
-            let ran = |session: &Session| play::executed_commands(&session, step, Micros::ZERO);
+            let ran = |session: &Session| play::executed_commands(session, step, Micros::ZERO);
             assert!(ran(&fresh).iter().all(Option::is_none), "{}", step.title.en);
             assert!(
                 ran(&completed).iter().all(Option::is_some),
@@ -584,8 +584,7 @@ fn hints_do_not_reveal_the_solution_during_a_lesson() {
     let lessons = all_lessons();
     for name in ["space", "full"] {
         let lesson = lessons.iter().find(|lesson| lesson.name == name);
-        let mut session =
-            play::open(&lesson.expect("the lesson exists")).expect("the lesson opens");
+        let mut session = play::open(lesson.expect("the lesson exists")).expect("the lesson opens");
         let fill = "for i in 1 2 3 4 5; do head -c 300000 /dev/zero | etcdctl put page; done";
         for line in [fill, "sleep 1", "etcdctl put page 1"] {
             submit(&mut session, SHELL, line);
@@ -614,7 +613,7 @@ fn failed_lesson_command_is_marked_as_failed() {
     let text = step.lines[0].text.clone();
     run(&mut session, &text);
     let failed = |session: &Session, step: &lesson::Step| {
-        let ran = play::executed_commands(&session, step, Micros::ZERO);
+        let ran = play::executed_commands(session, step, Micros::ZERO);
         ran[0].as_ref().map(|ran| ran.failed)
     };
     assert_eq!(failed(&session, step), Some(false));

@@ -42,10 +42,10 @@ fn play_current_tour_scene(guide: &mut Player, session: &mut Session) {
 }
 
 fn play_tour_until_scene(title: &str, guide: &mut Player, session: &mut Session) {
-    while stage_of(&guide).title.en != title {
+    while stage_of(guide).title.en != title {
         assert!(!guide.is_at_end(), "there is no stage {title}");
         play_current_tour_scene(guide, session);
-        assert!(!guide.has_rewound(), "{}", stage_of(&guide).title.en);
+        assert!(!guide.has_rewound(), "{}", stage_of(guide).title.en);
     }
 }
 
@@ -68,7 +68,7 @@ fn stored_value(session: &Session, key: &str) -> Option<String> {
 }
 
 fn assert_caption_has_no_placeholders(guide: &Player) {
-    for text in &stage_of(&guide).says {
+    for text in &stage_of(guide).says {
         for text in [&text.en, &text.zh] {
             let filled = guide.variables().substitute(text);
             assert!(!filled.contains('$'), "{filled}");

@@ -87,7 +87,8 @@ fn parse_line(key: &mut Lesson, previous: &[Step], line: &str) -> Option<()> {
 fn parse_step_line(step: &mut Step, keyword: &str, rest: &str) -> Option<()> {
     match keyword {
         "task" => {
-            (step.title, step.task, step.after) = (parse_text(rest), Some(Task::default()), Some(0))
+            (step.title, step.task, step.after) =
+                (parse_text(rest), Some(Task::default()), Some(0));
         }
         "ask" => {
             step.question = Some(Question {
@@ -112,7 +113,7 @@ fn parse_step_line(step: &mut Step, keyword: &str, rest: &str) -> Option<()> {
         }),
         "after" => step.after = Some(rest.parse().ok()?),
         "damage" => {
-            step.damage = Vec::from_iter(split_tokens(rest).ok()?.into_iter().map(str::to_owned))
+            step.damage = Vec::from_iter(split_tokens(rest).ok()?.into_iter().map(str::to_owned));
         }
         "lost" => step.lost.push(Text::default()),
         _ => return None,

@@ -191,7 +191,7 @@ impl Setting<'_> {
                     .parse()
                     .ok()
                     .map(Micros)
-                    .or_else(|| parse_duration(text))?
+                    .or_else(|| parse_duration(text))?;
             }
             Self::Flag(yes) => *yes = text.parse().ok()?,
             Self::Raft(paper) => {

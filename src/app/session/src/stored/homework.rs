@@ -86,9 +86,9 @@ impl<'a> Parser<'a> {
 }
 
 /// Reads the numbered lines after the header, unless the header's `version` is today's.
-pub(crate) fn parse_earlier<'a>(
+pub(crate) fn parse_earlier(
     version: &str,
-    lines: &mut dyn Iterator<Item = (usize, &'a str)>,
+    lines: &mut dyn Iterator<Item = (usize, &str)>,
 ) -> Result<Option<Homework>, HomeworkError> {
     let version = match version.parse() {
         Ok(VERSION) => return Ok(None),

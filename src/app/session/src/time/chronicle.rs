@@ -163,7 +163,7 @@ impl Chronicle {
                     self.created_ids.push_back(CreatedId { at, run, id });
                 }
                 TimelineEvent::Result(run, checksum) => {
-                    self.results.push_back(CommandResult { at, run, checksum })
+                    self.results.push_back(CommandResult { at, run, checksum });
                 }
                 TimelineEvent::Request(run, key) => requests.push((run, key)),
                 TimelineEvent::Typed(command, line) => {

@@ -199,7 +199,7 @@ mod tests {
 
     /// Builds the keyframes of a very long history, which has been thinned out many times.
     fn keyframes_of_long_history() -> Keyframes {
-        let mut all = Keyframes::new(&Scene::new(Config::tutorial().into()));
+        let mut all = Keyframes::new(&Scene::new(Config::tutorial()));
         for index in 1..=20_000 {
             if all.0.len() >= KEYFRAME_LIMIT_MIN {
                 all.thin_out(KEYFRAME_LIMIT_MIN);
@@ -287,7 +287,7 @@ mod tests {
 
     #[test]
     fn discarding_old_history_keeps_the_last_remaining_keyframe() {
-        let mut all = Keyframes::new(&Scene::new(Config::tutorial().into()));
+        let mut all = Keyframes::new(&Scene::new(Config::tutorial()));
         assert_eq!(all.discard_oldest_quarter(), all.last().at);
     }
 

@@ -327,7 +327,7 @@ impl Replay for Playback {
         match self.session.apply_recorded_input(input) {
             // The user can supply a missing file, and open the session again.
             Err(refusal) if is_earlier && !matches!(refusal, Refusal::Absent(_)) => {
-                self.skip(refusal)
+                self.skip(refusal);
             }
             result => self.refusal = result.err(),
         }
