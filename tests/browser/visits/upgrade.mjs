@@ -4,13 +4,15 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 
 import { api } from "../api.mjs";
+import { nativeHash } from "../native-hash.mjs";
 import { LATEST_RELEASE, fillStorage } from "../recordings.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const RECORDINGS = new URL("../../data/browser-storage/", import.meta.url);
 
 const opens = (file) => async (browser, base) => {
-  const { hash, fragment, ...storage } = JSON.parse(readFileSync(new URL(file, RECORDINGS), "utf8"));
+  const { fragment, ...storage } = JSON.parse(readFileSync(new URL(file, RECORDINGS), "utf8"));
+  const hash = nativeHash(fragment);
   const assertLesson = async (user) => {
     await user.byTestId("step-1").waitFor();
     assert.equal(await api(user.page).hash(), hash);
@@ -33,7 +35,7 @@ const opens = (file) => async (browser, base) => {
 export const visits = readdirSync(RECORDINGS)
   .filter((file) => !file.endsWith("-tabs.json"))
   .map((file) => [
-    `upgrade: the sessions, progress and link in ${file} open with the same hash`,
+    `upgrade: the sessions, progress and link in ${file} open in the same state`,
     opens(file),
     { replay: true, full: !file.startsWith(LATEST_RELEASE) },
   ]);
