@@ -89,7 +89,7 @@ impl Session {
     /// it first becomes the shell's default endpoint.
     ///
     /// # Errors
-    /// Fails like [`Session::apply`], or if `line` is not exactly one complete command.
+    /// Fails like [`Session::apply_input`], or if `line` is not exactly one complete command.
     pub fn exec(
         &mut self,
         shell: &str,
@@ -106,7 +106,7 @@ impl Session {
     /// `Session::exec`.
     ///
     /// # Errors
-    /// Fails like [`Session::apply`].
+    /// Fails like [`Session::apply_input`].
     pub fn exec_command(
         &mut self,
         shell: &str,
