@@ -2,7 +2,6 @@
 //!
 //! This crate knows nothing about the simulator, so that the static site's generator can use it too.
 //! `session::play` runs lessons. The crate is internal, and its types may gain fields and variants.
-//! The released types in `session::lesson` are conversions of them.
 
 mod answers;
 mod client;

@@ -10,7 +10,7 @@ const LISTED_MAX: usize = 5;
 /// What is known about the replay of a session that an earlier release saved.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct EarlierRelease {
-    /// The first command whose exit code or output changed, if the script has checksums that tell.
+    /// The first command whose exit code or output changed, if the script has result checksums.
     pub first_changed_command: Option<String>,
     pub skipped: Vec<SkippedInput>,
     /// The text of each of `skipped`.
@@ -18,13 +18,13 @@ pub struct EarlierRelease {
 }
 
 impl EarlierRelease {
-    /// Whether the session is known to play differently. Otherwise it only may.
+    /// Whether a command's result changed or an input was skipped. The replay can also differ in other ways.
     pub fn has_known_difference(&self) -> bool {
         self.first_changed_command.is_some() || !self.skipped.is_empty()
     }
 }
 
-/// Names an input. Standard input is left out, because it may be a password.
+/// Returns the text that the notice shows for an input. Standard input is left out, because it may be a password.
 pub(super) fn describe(input: &Input, member_names: &[String]) -> String {
     match input {
         Input::Submit { line: text, .. } => excerpt(text),
@@ -81,7 +81,8 @@ impl Say for EarlierRelease {
 }
 
 impl Session {
-    /// Returns what to tell the user if an earlier release saved this session, unless it is known to play the same.
+    /// Returns how the replay differs if an earlier release saved this session. Returns `None` if this release
+    /// saved it, or if the replay reached the recorded state.
     pub fn earlier_release(&self) -> Option<&EarlierRelease> {
         self.earlier_release.as_deref()
     }

@@ -9,10 +9,11 @@ use crate::{
 };
 use units::{Arrange, Map, StateHash};
 
-/// The number of hex digits in a checksum. They lengthen a link, so one change in 256 is left to the state hash.
+/// The number of hex digits in a checksum. More would lengthen every link. With two, one changed result in 256
+/// keeps its checksum.
 const DIGITS: usize = 2;
 
-/// The place of a checksum for a command that has not finished.
+/// Written instead of a checksum for a command that has not finished.
 const UNFINISHED: &str = "--";
 
 /// A keyframe keeps only the end of a long output, so a checksum covers no more than this many bytes.
