@@ -202,7 +202,7 @@ fn learner_serves_status_and_serializable_reads_but_rejects_other_requests() {
     for request in [put_request("a", "2"), get_request("a")] {
         let before = world.now();
         let response = call_endpoint(&mut world, learner_endpoint, request);
-        assert_eq!(response, Err(Error::NotSupportedForLearner));
+        assert!(matches!(response, Err(Error::NotSupportedForLearner(_))));
         // clientv3 retries a read 100 times, because it treats this error as transient.
         assert!(world.now().since(before) < Micros::from_secs(4));
     }

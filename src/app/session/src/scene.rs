@@ -430,8 +430,13 @@ impl Scene {
     }
 
     /// Sends the request of an `Effect::Call`, or opens the stream of an `Effect::Open`. Other
-    /// effects are ignored.
-    pub(super) fn send_client_request(&mut self, owner: Owner, request_effect: Effect) {
+    /// effects are ignored. `is_starting` tells whether the request's program has only just been started.
+    pub(super) fn send_client_request(
+        &mut self,
+        owner: Owner,
+        request_effect: Effect,
+        is_starting: bool,
+    ) {
         match request_effect {
             Effect::Call {
                 call,
@@ -449,6 +454,7 @@ impl Scene {
                     lone: plain,
                     tls,
                     client,
+                    is_starting,
                 };
                 let key = (owner, call);
                 self.world
@@ -470,6 +476,7 @@ impl Scene {
                     lone,
                     tls,
                     client,
+                    is_starting,
                 };
                 let key = (owner, stream);
                 self.world.open_stream_as(key, endpoints, request, caller);
@@ -501,7 +508,9 @@ impl Scene {
         let owner = Owner(running.run);
         match effect {
             request_effect @ (Effect::Call { .. } | Effect::Open { .. }) => {
-                self.send_client_request(owner, request_effect);
+                let is_starting = request_number(&request_effect)
+                    .is_some_and(|number| running.program.is_sender_starting(number));
+                self.send_client_request(owner, request_effect, is_starting);
             }
             Effect::Send { stream, request } => self.world.send_on_stream(owner, stream, request),
             Effect::Close { stream } => {

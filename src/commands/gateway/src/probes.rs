@@ -90,8 +90,8 @@ impl Probe {
     /// Records the result of the `linearizable_read` check. A learner passes: real learners reject
     /// linearizable reads from clients, but do perform the probe's own read.
     pub(super) fn record_read_result(&mut self, error: Option<&Error>) {
-        let succeeded =
-            health_check_read_succeeded(error) || error == Some(&Error::NotSupportedForLearner);
+        let succeeded = health_check_read_succeeded(error)
+            || matches!(error, Some(Error::NotSupportedForLearner(_)));
         for (_, check, failure) in &mut self.checks {
             if *check == Check::LinearizableRead && !succeeded {
                 *failure = error.map(error_description);

@@ -115,8 +115,8 @@ pub enum Error {
     TimeoutDueToConnectionLost,
     /// Too few members are healthy to allow the membership change.
     Unhealthy,
-    /// The request was sent to a learner, which doesn't serve this RPC.
-    NotSupportedForLearner,
+    /// The request was sent to a learner, which doesn't serve this RPC. The code depends on the release.
+    NotSupportedForLearner(Code),
     /// Authentication can't be enabled because the `root` user doesn't exist.
     RootUserNotExist,
     /// Authentication can't be enabled because the `root` user doesn't have the `root` role.
@@ -249,10 +249,10 @@ impl Error {
             | Self::TimeoutDueToLeaderFail
             | Self::TimeoutDueToConnectionLost
             | Self::Unhealthy
-            | Self::NotSupportedForLearner
             | Self::Unavailable(_) => Code::Unavailable,
             Self::DeadlineExceeded => Code::DeadlineExceeded,
             Self::Corrupt => Code::DataLoss,
+            Self::NotSupportedForLearner(code) => *code,
         }
     }
 }
@@ -302,7 +302,7 @@ impl fmt::Display for Error {
                 "etcdserver: request timed out, possibly due to connection lost"
             }
             Self::Unhealthy => "etcdserver: unhealthy cluster",
-            Self::NotSupportedForLearner => "etcdserver: rpc not supported for learner",
+            Self::NotSupportedForLearner(_) => "etcdserver: rpc not supported for learner",
             Self::DeadlineExceeded => "context deadline exceeded",
             Self::BadDowngradeVersion => "etcdserver: wrong downgrade target version format",
             Self::BadDowngradeTarget => "etcdserver: invalid downgrade target version",

@@ -66,7 +66,7 @@ impl Server {
     fn dispatch(&mut self, caller: Caller, request: Request, out: &mut Vec<Output>) {
         let call = caller.call;
         if self.is_learner() && !is_supported_for_learner(&request) {
-            let error = Error::NotSupportedForLearner;
+            let error = Error::NotSupportedForLearner(self.quirks().learner_refusal_code);
             out.push(Output::Trace(TraceEvent::Server(Decision::LearnerRefuses)));
             return out.push(Output::Answer(call, Err(error)));
         }

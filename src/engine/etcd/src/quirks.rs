@@ -1,5 +1,6 @@
 //! The behavior differences between etcd server releases, with one named flag for each.
 
+use crate::api::Code;
 use units::Release;
 
 /// The version-specific behavior of one etcd release.
@@ -65,6 +66,8 @@ pub struct Quirks {
     /// Whether clientv3 retries a call that the server failed with `DeadlineExceeded`, as long as
     /// the caller's own deadline has not passed.
     pub tells_deadlines: bool,
+    /// The status code with which a learner refuses a request. Clients retry reads after `Unavailable`.
+    pub learner_refusal_code: Code,
     /// Whether client requests are refused on the peer port.
     pub keeps_clients_from_peers: bool,
     /// Whether the operations of a transaction are checked in order, and a put's lease before its
@@ -125,6 +128,11 @@ const fn quirks_of_real_release(is_v3_7: bool) -> Quirks {
         stores_changed_members: is_v3_7,
         trims_messages: is_v3_7,
         tells_deadlines: is_v3_7,
+        learner_refusal_code: if is_v3_7 {
+            Code::FailedPrecondition
+        } else {
+            Code::Unavailable
+        },
         keeps_clients_from_peers: is_v3_7,
         checks_txns_in_order: is_v3_7,
         checks_sorting: is_v3_7,

@@ -41,7 +41,8 @@ impl Server {
         let id = StreamId(stream.0);
         if self.is_learner() {
             self.hub.close(id);
-            return out.push(Output::Close(stream, Error::NotSupportedForLearner));
+            let error = Error::NotSupportedForLearner(self.quirks().learner_refusal_code);
+            return out.push(Output::Close(stream, error));
         }
         match request {
             // etcdctl's watches require a leader (`WithRequireLeader`).

@@ -1,7 +1,7 @@
 //! Client calls: choosing a member, retrying when it goes away, and deadlines.
 //!
 //! The behavior follows clientv3. A call goes to the first reachable endpoint. If none is
-//! reachable, the client reconnects after 1 s, 1.6 s and so on. A read that fails with
+//! reachable, it waits for the client's next attempt to connect. A read that fails with
 //! `Unavailable` is retried, but a write is not, because it may have taken effect (`retry.go`,
 //! `retry_interceptor.go`).
 
@@ -12,6 +12,7 @@ use super::{
     event_queue::{Event, Process},
     facts::{ClientFact, ClientMessage, Reply},
     node::Power,
+    startup::is_served_locally,
 };
 use etcd::{
     CallKey,
@@ -121,14 +122,6 @@ pub(super) struct Call {
 /// The largest request that a client may send (`defaultClientMaxSendMsgSize`).
 const MAX_SEND_BYTES: usize = 2 * 1024 * 1024;
 
-/// Returns the delay before the next connection attempt, given the number of earlier consecutive
-/// refusals. It starts at 1 s and grows by a factor of 1.6, up to two minutes (gRPC's connection
-/// backoff without jitter).
-pub(super) fn reconnect_backoff(refused: u32) -> Micros {
-    let grown = (0..refused.min(12)).fold(1_000_000_u64, |pause, _| pause * 8 / 5);
-    Micros(grown.min(120_000_000))
-}
-
 impl World {
     /// Starts a call with the default client settings. The result arrives as a
     /// [`Notice::Response`].
@@ -153,7 +146,8 @@ impl World {
         caller: Caller,
     ) {
         let key = CallKey(self.allocate_key());
-        let since = self.now;
+        let startup = is_served_locally(&request).then(|| self.end_of_startup(&caller));
+        let since = startup.flatten().unwrap_or(self.now);
         self.register_client(owner, &caller, &endpoints);
         let size = encoded_len(&request);
         let call = Call {
@@ -182,6 +176,13 @@ impl World {
             return self.schedule_response(key, 0, self.now, Err(error));
         }
         self.schedule_deadline(since + timeout);
+        if since > self.now {
+            let start = Event::CallRetry {
+                call: key,
+                attempt: 0,
+            };
+            return self.event_queue.schedule(since, start);
+        }
         self.attempt_call(key);
     }
 
@@ -238,10 +239,11 @@ impl World {
         } else if plain {
             self.schedule_response(key, attempt, now + delay, Err(Error::CONNECTION_REFUSED));
         } else {
-            let backoff = reconnect_backoff(call.refused_count);
+            let refusals = call.refused_count;
             call.refused_count += 1;
+            let at = self.next_connection_attempt(client, refusals);
             self.event_queue
-                .schedule(now + backoff, Event::CallRetry { call: key, attempt });
+                .schedule(at, Event::CallRetry { call: key, attempt });
         }
         self.note_call(key, |request| match to {
             Some(_) => Some(ClientFact::Sent(Box::new(ClientMessage::Call(
@@ -384,7 +386,7 @@ impl World {
             .as_ref()
             .is_err_and(|error| error.code() == Code::Unavailable);
         // clientv3 3.7 retries any call that a learner rejects, if it has other endpoints.
-        let avoids_learner = result == Err(Error::NotSupportedForLearner)
+        let avoids_learner = matches!(result, Err(Error::NotSupportedForLearner(_)))
             && pending.endpoints.len() > 1
             && pending.request.is_some()
             && self.config.flags.release == Release::V3_7;
@@ -396,7 +398,15 @@ impl World {
             matches!(result, Err(Error::DeadlineExceeded)) && quirks.tells_deadlines;
         let client = pending.caller.client;
         let max_attempts = client.map_or(ClientConn::DEFAULT_MAX_ATTEMPTS, |client| client.tries);
-        let at = self.now + client.map_or(ClientConn::DEFAULT_BACKOFF, |client| client.pause);
+        // clientv3 pauses only after it has tried a majority of its endpoints (`roundRobinQuorumBackoff`).
+        let failures = match server_timed_out {
+            true => pending.attempt,
+            false => pending.unavailable_count,
+        };
+        let at = match (failures as usize).is_multiple_of(pending.endpoints.len() / 2 + 1) {
+            true => self.now + client.map_or(ClientConn::DEFAULT_BACKOFF, |client| client.pause),
+            false => self.now,
+        };
         if server_timed_out && !pending.caller.plain && pending.attempt < max_attempts {
             self.event_queue
                 .schedule(at, Event::CallRetry { call, attempt });
@@ -529,7 +539,7 @@ impl World {
 }
 
 /// Whether clientv3 automatically retries this request. It does not retry key writes, compaction,
-/// defragmentation, membership changes, or auth requests other than user and role lookups. Lease
+/// defragmentation, downgrades, membership changes, or auth requests other than user and role lookups. Lease
 /// renewals are retried by the command itself where appropriate.
 const fn is_retryable(request: &Request) -> bool {
     if let Request::Auth(auth_request) = request {
@@ -553,6 +563,7 @@ const fn is_retryable(request: &Request) -> bool {
             | Request::MemberPromote(_)
             | Request::LeaseKeepAlive(_)
             | Request::Defragment(_)
+            | Request::Downgrade(_)
     )
 }
 

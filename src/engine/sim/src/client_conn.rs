@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use super::{
     Owner, World,
+    backoff::RefusedEndpoint,
     event_queue::{Event, Process},
     keepalive::KeepaliveTarget,
     node::Power,
@@ -28,6 +29,8 @@ pub struct Caller {
     /// The ID and settings of a long-lived client in a simulated Go program, or `None` for a client
     /// that lasts only for one command.
     pub client: Option<ClientConn>,
+    /// Whether the client's program has only just been started.
+    pub is_starting: bool,
 }
 
 impl Caller {
@@ -50,8 +53,9 @@ pub(super) type ClientKey = (Owner, u32);
 /// The state of a client that keeps its connections between calls.
 #[derive(Clone, Debug)]
 pub(super) struct PersistentClient {
-    endpoints: Vec<String>,
+    pub(super) endpoints: Vec<String>,
     conn: ClientConn,
+    pub(super) refused: Vec<RefusedEndpoint>,
     /// The frozen processes that the client is still connected to.
     pub(super) frozen_connections: Vec<Process>,
 }
@@ -71,11 +75,13 @@ impl World {
                 let client_state = PersistentClient {
                     endpoints,
                     conn,
+                    refused: Vec::new(),
                     frozen_connections: stuck,
                 };
                 self.clients.insert(key, client_state);
             }
         }
+        self.start_backoff(key);
     }
 
     /// Whether `member` is frozen and the client still has a connection to it.

@@ -55,6 +55,7 @@ impl World {
         let members = rotated.filter_map(|endpoint| {
             let member = self.member_at(endpoint)?;
             let accepts = self.serves_clients_at(member, endpoint)
+                && !self.is_backing_off(client, endpoint)
                 && self.handshake_succeeds(member, caller, endpoint);
             accepts.then_some(member)
         });

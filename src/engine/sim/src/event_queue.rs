@@ -3,7 +3,10 @@
 
 use std::{cmp::Ordering, collections::BinaryHeap};
 
-use super::{Packet, client::Owner, keepalive::KeepaliveTarget, redis_processes::RedisEvent};
+use super::{
+    Packet, client::Owner, client_conn::ClientKey, keepalive::KeepaliveTarget,
+    redis_processes::RedisEvent,
+};
 use etcd::{
     CallKey, StreamKey,
     api::{self, StreamRequest, StreamResponse},
@@ -27,6 +30,8 @@ pub(super) enum Event {
     LateTick(Process),
     /// A packet from one member arrives at another.
     Deliver(Box<Packet>),
+    /// A link's wait for a lost packet ends.
+    Retransmission { from: usize, to: usize },
     /// The sender of a packet learns that the peer refused the connection.
     Refused { at: Process, peer: usize },
     /// The sender of a snapshot learns whether it arrived.
@@ -78,6 +83,8 @@ pub(super) enum Event {
         call: CallKey,
         response: Box<api::Response>,
     },
+    /// A persistent client dials the endpoints whose backoff has ended.
+    Redial(ClientKey),
     /// A client retries a call.
     CallRetry { call: CallKey, attempt: u32 },
     /// The earliest call deadline is reached. The event is ignored if another deadline event has

@@ -91,6 +91,7 @@ impl World {
         let tail = self.uncommitted_entries(member);
         self.node_mut(member).end_process(exit);
         self.record_dropped_entries(member, &tail, None);
+        self.start_backoff_of_all_clients();
         self.fail_calls_to_process(process, &Error::CONNECTION_BROKEN);
         self.break_streams(process, &Error::CONNECTION_BROKEN);
         self.notify_shutdown_waiters(process);

@@ -44,7 +44,8 @@ impl World {
         member: Option<usize>,
         error: &Error,
     ) -> bool {
-        let has_failed = matches!(error.code(), Code::Unavailable | Code::DeadlineExceeded);
+        let has_failed = matches!(error.code(), Code::Unavailable | Code::DeadlineExceeded)
+            || matches!(error, Error::NotSupportedForLearner(_));
         let failure = member.filter(|_| has_failed).map(|member| MemberFailure {
             owner,
             number,

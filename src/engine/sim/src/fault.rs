@@ -345,7 +345,7 @@ impl World {
         match fault {
             LinkFault::Cut => self.set_link_cut(from, to, true),
             LinkFault::Heal => self.heal_link(from, to),
-            LinkFault::Loss(ppm) => self.network.set_loss(from, to, ppm),
+            LinkFault::Loss(ppm) => self.set_link_loss(from, to, ppm),
             LinkFault::Delay(delay) => self.network.set_delay(from, to, clamp_delay(delay)),
             LinkFault::Duplication(ppm) => self.network.set_duplication(from, to, ppm),
             LinkFault::Reordering(ppm) => self.network.set_reordering(from, to, ppm),
@@ -370,7 +370,7 @@ impl World {
     }
 
     fn heal_link(&mut self, from: usize, to: usize) {
-        self.network.set_loss(from, to, 0);
+        self.set_link_loss(from, to, 0);
         self.network.set_delay(from, to, Delay::default());
         self.network.set_duplication(from, to, 0);
         self.network.set_reordering(from, to, 0);

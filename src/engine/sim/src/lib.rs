@@ -30,6 +30,7 @@
 //! ```
 
 mod acknowledged;
+mod backoff;
 mod client;
 mod client_activity;
 mod client_conn;
@@ -70,6 +71,7 @@ mod restore;
 mod shutdown;
 mod slow_disk;
 mod stall;
+mod startup;
 mod stream;
 mod switch_release;
 mod trail;

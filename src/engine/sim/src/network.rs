@@ -2,7 +2,7 @@
 
 use std::{collections::VecDeque, sync::Arc};
 
-use super::config::Delay;
+use super::{config::Delay, stall::retransmission_delay};
 use units::{Micros, Rng};
 
 /// The contents of a packet between members.
@@ -14,6 +14,14 @@ pub enum Payload {
     /// A lease request or response, which etcd sends between peers over HTTP rather than through
     /// Raft.
     Lease(Box<etcd::PeerMessage>),
+}
+
+impl Payload {
+    /// Whether the payload travels on the members' long-lived stream. Snapshots and lease requests use
+    /// HTTP requests of their own.
+    pub(super) fn uses_stream(&self) -> bool {
+        matches!(self, Self::Raft(messages) if messages.iter().all(|(_, state)| state.is_none()))
+    }
 }
 
 /// A packet sent from one member to another.
@@ -75,6 +83,10 @@ const FULL_DISTANCE_PPM: u64 = 1_000_000;
 
 /// The maximum extra delay of a reordered or duplicated packet, as a multiple of its travel time.
 const LATE_DELIVERY_FACTOR: u64 = 4;
+
+/// The time after which a member gives up an HTTP request whose packets keep getting lost
+/// (`rafthttp.DefaultConnReadTimeout`).
+const REQUEST_TIMEOUT: Micros = Micros::from_secs(5);
 
 /// The number of lost packets retained for the cluster diagram.
 const LOST_PACKETS_MAX: usize = 64;
@@ -186,21 +198,30 @@ impl Network {
     }
 
     /// Creates a packet and computes its arrival time. Returns the packet as `Err` if the link is
-    /// cut or drops it.
+    /// cut or drops it. With `is_tcp`, loss delays an HTTP request instead, and the caller has already
+    /// applied it to a stream.
     pub(super) fn send(
         &mut self,
         (from, to): (usize, usize),
         now: Micros,
         payload: Payload,
         (delay, rng): (Delay, &mut Rng),
+        is_tcp: bool,
     ) -> Result<Box<Packet>, Box<Packet>> {
         let mut packet = self.new_packet((from, to), now, payload, (delay, rng));
         let link = self.link(from, to);
-        let dropped = link.loss_ppm > 0 && rng.chance(link.loss_ppm);
-        if link.cut_since.is_some() || dropped {
+        let dropped = !is_tcp && link.loss_ppm > 0 && rng.chance(link.loss_ppm);
+        let retransmission = match is_tcp && !packet.payload.uses_stream() {
+            true => retransmission_delay(link.loss_ppm, rng),
+            false => Micros::ZERO,
+        };
+        if link.cut_since.is_some() || dropped || retransmission > REQUEST_TIMEOUT {
             return Err(packet);
         }
-        if link.reorder_ppm > 0 && rng.chance(link.reorder_ppm) {
+        if retransmission > Micros::ZERO {
+            // The request has its own connection, so it holds up no later packet.
+            packet.arrives = packet.arrives + retransmission;
+        } else if link.reorder_ppm > 0 && rng.chance(link.reorder_ppm) {
             // The link's `last_arrival` is not updated, so later packets can overtake this one.
             let max_extra_delay =
                 Micros(packet.arrives.since(now).0.max(1_000) * LATE_DELIVERY_FACTOR);

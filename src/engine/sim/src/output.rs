@@ -112,15 +112,20 @@ impl World {
         if is_blocked || self.network.is_cut(from, to) || self.network.is_cut(to, from) {
             self.report_blocked_request(from, &payload);
         }
+        let is_stalled =
+            is_blocked || payload.uses_stream() && self.check_blocked_by_loss(from, to);
         let latency = (delay, &mut self.rng);
-        if is_blocked {
+        if is_stalled {
             let packet = self
                 .network
                 .new_packet((from, to), self.now, payload, latency);
             self.note_sent(&packet);
             return self.stall_packet(*packet);
         }
-        let sent = self.network.send((from, to), self.now, payload, latency);
+        let is_tcp = self.config.cuts_stall;
+        let sent = self
+            .network
+            .send((from, to), self.now, payload, latency, is_tcp);
         self.note_sent(sent.as_ref().unwrap_or_else(|lost| lost));
         match sent {
             Ok(packet) => {

@@ -1,8 +1,10 @@
 //! Stalls the messages on a cut link and delivers them when it is healed, as TCP retransmission does
 //! for etcd's peer streams (`rafthttp`). This applies only with [`Config::cuts_stall`].
 //!
-//! Stalled messages belong to a connection, so they are lost when their receiver exits. If their sender
-//! exits, its kernel keeps retransmitting them for a while.
+//! Stalled messages belong to a connection, so they are lost when their receiver exits or TCP's keep-alive
+//! gives up. If their sender exits, its kernel keeps retransmitting them for a while.
+//!
+//! A link that loses packets stalls in the same way, until a retransmission gets through.
 //!
 //! Snapshots and forwarded lease requests use HTTP requests of their own, which time out instead.
 //!
@@ -10,23 +12,37 @@
 
 use std::sync::Arc;
 
-use super::{Exit, Packet, Payload, Power, World, event_queue::Event, facts::PacketFact};
+use super::{Exit, Happened, Packet, Payload, Power, World, event_queue::Event, facts::PacketFact};
 use raft::Body;
-use units::{List, Map, Micros, StateHash};
+use units::{List, Map, Micros, Rng, StateHash};
 
-/// The number of messages that can be stalled in one direction of a link. etcd drops any further
-/// ones (`streamBufSize`).
+/// The number of messages that can be stalled in one direction of a link. This limit bounds the
+/// simulator's memory. A real link is limited by the size of its buffers.
 pub const STALLED_MESSAGES_MAX: usize = 4_096;
 
 /// How long a sender keeps sending new data that is not acknowledged. It is Linux's minimum
 /// retransmission timeout, after which TCP only repeats its oldest segment.
 const RETRANSMISSION_TIMEOUT: Micros = Micros::from_ms(200);
 
-/// The length of a cut after which Linux gives up on the data of a process that has exited
+/// The length of a cut after which Linux no longer retransmits the data of a process that has exited
 /// (`tcp_orphan_retries`).
-const ORPHAN_TIMEOUT: Micros = Micros::from_secs(100);
+const ORPHAN_TIMEOUT: Micros = Micros::from_secs(50);
 
-/// One direction of a link that is cut in this direction or the opposite one.
+/// The silence after which a receiver closes a peer stream. TCP's keep-alive starts after 30 s
+/// (`transport.NewTransport`), and sends nine probes, 15 s apart.
+const KEEP_ALIVE_TIMEOUT: Micros = Micros::from_secs(165);
+
+/// Returns how much later a packet arrives on a link that loses `loss_ppm` of its packets. TCP doubles
+/// its timeout after each loss. The result is at most [`KEEP_ALIVE_TIMEOUT`].
+pub(super) fn retransmission_delay(loss_ppm: u32, rng: &mut Rng) -> Micros {
+    let mut delay = Micros::ZERO;
+    while loss_ppm > 0 && delay < KEEP_ALIVE_TIMEOUT && rng.chance(loss_ppm) {
+        delay = delay + delay + RETRANSMISSION_TIMEOUT;
+    }
+    delay.min(KEEP_ALIVE_TIMEOUT)
+}
+
+/// One direction of a link that has lost a packet, or is cut in this direction or the opposite one.
 #[derive(Clone, Debug, Default)]
 struct StalledLink {
     /// The time at which the first unacknowledged packet was sent.
@@ -34,6 +50,10 @@ struct StalledLink {
     /// The stalled packets, oldest first.
     packets: List<Arc<Packet>>,
     messages: usize,
+    /// The time at which the wait for a lost packet ends.
+    retransmission_at: Option<Micros>,
+    /// Whether loss has closed the connection, so that nothing waits until another one is open.
+    is_closed: bool,
 }
 
 /// The links that have unacknowledged packets, by sender and receiver. Clones share the packets.
@@ -82,14 +102,20 @@ impl World {
     /// cannot open another one until it is healed.
     fn is_connection_open(&self, one: usize, other: usize) -> bool {
         self.interrupted_since(one, other).is_none_or(|cut_at| {
-            self.has_run_since(one, cut_at) && self.has_run_since(other, cut_at)
+            self.now.since(cut_at) < KEEP_ALIVE_TIMEOUT
+                && self.has_run_since(one, cut_at)
+                && self.has_run_since(other, cut_at)
         })
     }
 
     /// Whether the packets that are stalled in one direction would arrive if the link were healed now.
     fn can_still_deliver(&self, from: usize, to: usize) -> bool {
         self.interrupted_since(from, to).is_none_or(|cut_at| {
-            self.has_run_since(from, cut_at) || self.now.since(cut_at) < ORPHAN_TIMEOUT
+            let timeout = match self.has_run_since(from, cut_at) {
+                true => KEEP_ALIVE_TIMEOUT,
+                false => ORPHAN_TIMEOUT,
+            };
+            self.now.since(cut_at) < timeout
         })
     }
 
@@ -98,6 +124,10 @@ impl World {
     pub(super) fn check_blocked_by_cut(&mut self, from: usize, to: usize) -> bool {
         if !self.config.cuts_stall || self.interrupted_since(from, to).is_none() {
             return false;
+        }
+        if !self.can_still_deliver(from, to) {
+            self.discard_stalled_packets(|ends| ends == (from, to));
+            return true;
         }
         let now = self.now;
         if !self.stalled.0.contains_key(&(from, to)) {
@@ -113,7 +143,72 @@ impl World {
         is_backed_up || self.network.is_cut(from, to) || !self.is_connection_open(from, to)
     }
 
-    /// Adds a packet that is blocked by a cut to its link's queue, or loses it if it cannot wait.
+    /// Whether a packet that is sent now on a peer stream must wait, because it or an earlier one is
+    /// lost. Schedules the retransmission.
+    pub(super) fn check_blocked_by_loss(&mut self, from: usize, to: usize) -> bool {
+        self.config.cuts_stall
+            && (self.awaits_retransmission(from, to) || self.sample_loss(from, to).is_some())
+    }
+
+    fn awaits_retransmission(&self, from: usize, to: usize) -> bool {
+        let link = self.stalled.0.get(&(from, to));
+        link.is_some_and(|link| link.retransmission_at.is_some())
+    }
+
+    /// Decides whether a link loses its next packet. If it does, stalls the link and returns it.
+    fn sample_loss(&mut self, from: usize, to: usize) -> Option<&mut StalledLink> {
+        let delay = retransmission_delay(self.network.link(from, to).loss_ppm, &mut self.rng);
+        if delay == Micros::ZERO {
+            return None;
+        }
+        let link = StalledLink {
+            unacknowledged_since: self.now,
+            retransmission_at: Some(self.now + delay),
+            ..StalledLink::default()
+        };
+        self.stalled.0.insert((from, to), link);
+        self.event_queue
+            .schedule(self.now + delay, Event::Retransmission { from, to });
+        self.stalled.0.get_mut(&(from, to))
+    }
+
+    /// Ends a link's wait for a lost packet, unless something else has ended it already.
+    pub(super) fn on_retransmission(&mut self, from: usize, to: usize) -> Happened {
+        let link = self.stalled.0.get(&(from, to));
+        let Some(link) = link.filter(|link| link.retransmission_at == Some(self.now)) else {
+            return Happened::Nothing;
+        };
+        if self.now.since(link.unacknowledged_since) < KEEP_ALIVE_TIMEOUT {
+            self.finish_retransmission(from, to);
+        } else {
+            self.discard_stalled_packets(|ends| ends == (from, to));
+            if let Some(link) = self.sample_loss(from, to) {
+                link.is_closed = true;
+            }
+        }
+        Happened::Something
+    }
+
+    /// Sends the packets that waited for a lost one, unless the link has been cut meanwhile.
+    fn finish_retransmission(&mut self, from: usize, to: usize) {
+        if self.interrupted_since(from, to).is_none() {
+            self.resume_link(from, to);
+        } else if let Some(link) = self.stalled.0.get_mut(&(from, to)) {
+            link.retransmission_at = None;
+        }
+    }
+
+    /// Sets the share of packets that one direction of a link loses. A lower share ends the wait for a
+    /// retransmission, as healing a cut does.
+    pub(super) fn set_link_loss(&mut self, from: usize, to: usize, loss_ppm: u32) {
+        let is_lower = loss_ppm < self.network.link(from, to).loss_ppm;
+        self.network.set_loss(from, to, loss_ppm);
+        if is_lower && self.awaits_retransmission(from, to) {
+            self.finish_retransmission(from, to);
+        }
+    }
+
+    /// Adds a packet that is blocked to its link's queue, or loses it if it cannot wait.
     pub(super) fn stall_packet(&mut self, mut packet: Packet) {
         let (from, to, now) = (packet.from, packet.to, self.now);
         let is_open = self.is_connection_open(from, to);
@@ -133,7 +228,8 @@ impl World {
         }
         let count = messages.len();
         let link = self.stalled.0.get_mut(&(from, to));
-        match link.filter(|link| is_open && link.messages + count <= STALLED_MESSAGES_MAX) {
+        let link = link.filter(|link| is_open && !link.is_closed);
+        match link.filter(|link| link.messages + count <= STALLED_MESSAGES_MAX) {
             Some(_) if count == 0 => self.note_packet(packet.id, PacketFact::Lost),
             Some(link) => {
                 link.messages += count;
@@ -162,8 +258,11 @@ impl World {
         if is_cut {
             self.stall_packets_in_flight(from, to);
         } else if self.interrupted_since(from, to).is_none() {
-            self.resume_link(from, to);
-            self.resume_link(to, from);
+            for (from, to) in [(from, to), (to, from)] {
+                if !self.awaits_retransmission(from, to) {
+                    self.resume_link(from, to);
+                }
+            }
         }
     }
 

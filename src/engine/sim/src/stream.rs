@@ -9,7 +9,6 @@ use std::collections::VecDeque;
 use super::facts::{ClientFact, ClientMessage, Reply};
 use super::{
     Caller, Notice, Owner, World,
-    client::reconnect_backoff,
     event_queue::{Event, Process},
     watch_history::{ReceivedWatchMessage, WatchTotals},
 };
@@ -104,6 +103,8 @@ impl World {
     ) {
         let key = StreamKey(self.allocate_key());
         self.register_client(owner, &caller, &endpoints);
+        let is_watch = matches!(first, StreamRequest::WatchCreate(_));
+        let startup = self.end_of_startup(&caller).filter(|_| is_watch);
         let mut stream = Stream {
             owner,
             number,
@@ -121,7 +122,14 @@ impl World {
         };
         stream.track_request_for_resend(&first);
         self.streams.insert(key, stream);
-        self.connect_stream(key);
+        let start = Event::StreamRetry {
+            stream: key,
+            connection: 0,
+        };
+        match startup {
+            Some(at) => self.event_queue.schedule(at, start),
+            None => self.connect_stream(key),
+        }
     }
 
     /// Sends another request on a job's stream. Does nothing if the stream is closed.
@@ -223,11 +231,11 @@ impl World {
             return self.event_queue.schedule(now, event);
         }
         if to.is_none() {
-            let backoff = reconnect_backoff(stream.failed_connects);
+            let (refusals, connection) = (stream.failed_connects, stream.connection);
             stream.failed_connects += 1;
-            let connection = stream.connection;
+            let at = self.next_connection_attempt(client, refusals);
             self.event_queue.schedule(
-                now + backoff,
+                at,
                 Event::StreamRetry {
                     stream: key,
                     connection,

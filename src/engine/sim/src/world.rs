@@ -222,6 +222,11 @@ impl World {
             Event::Tick(process) => return self.handle_tick(process),
             Event::LateTick(process) => return self.step_server(process, etcd::Input::Tick),
             Event::Deliver(packet) => self.deliver_packet(*packet),
+            Event::Retransmission { from, to } => return self.on_retransmission(from, to),
+            Event::Redial(client) => {
+                self.redial(client);
+                return Happened::Nothing;
+            }
             Event::Refused { at, peer } => self.report_peer_unreachable(at, peer),
             Event::SnapshotSent { at, peer, arrived } => {
                 let id = self.nodes[peer].identity.id;
@@ -331,6 +336,8 @@ impl World {
             | Event::Unlocked { at: process, .. }
             | Event::Progress { at: process, .. } => *process,
             Event::AnswerArrives { .. }
+            | Event::Retransmission { .. }
+            | Event::Redial(_)
             | Event::CallRetry { .. }
             | Event::Deadline { .. }
             | Event::StreamDown { .. }

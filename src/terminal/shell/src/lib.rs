@@ -267,6 +267,10 @@ impl Job {
         self.context.now = unix;
     }
 
+    fn is_starting(&self) -> bool {
+        self.context.now.since(self.context.unix) < Micros::from_ms(1)
+    }
+
     fn apply_step_result(&mut self, next: Result<ProgramState, Failure>) -> Vec<Effect> {
         match next {
             Ok(running) => self.running = running,

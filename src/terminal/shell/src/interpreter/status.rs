@@ -156,6 +156,11 @@ impl Interpreter {
         self.job_of_request(request).map(Job::sender)
     }
 
+    /// Whether the program that made this request was started within the last millisecond.
+    pub fn is_sender_starting(&self, request: u32) -> bool {
+        self.job_of_request(request).is_some_and(Job::is_starting)
+    }
+
     fn job_of_request(&self, request: u32) -> Option<&Job> {
         let owner = self.shared.route_owner(request);
         let process = self.processes.iter().find(|each| Some(each.id) == owner);

@@ -263,7 +263,7 @@ impl Scene {
     fn apply_external_effect(&mut self, owner: Owner, effect: Effect) {
         match effect {
             request @ (Effect::Call { .. } | Effect::Open { .. }) => {
-                self.send_client_request(owner, request);
+                self.send_client_request(owner, request, false);
             }
             Effect::Send { stream, request } => self.world.send_on_stream(owner, stream, request),
             Effect::Close { stream } => self.world.close_job_stream(owner, stream),

@@ -121,17 +121,34 @@ func New(cfg Config) (*Client, error) {
 
 // login gets a token for a client with a name and a password.
 func (c *Client) login(ctx context.Context) error {
-	if c.Username == "" || c.Password == "" {
+	if !c.hasPassword() {
 		return nil
 	}
-	c.token = ""
 	resp, err := c.Authenticate(ctx, c.Username, c.Password)
 	if err == nil {
 		c.token = resp.Token
 	} else if err == rpctypes.ErrAuthNotEnabled {
+		c.token = ""
 		return nil
 	}
 	return err
+}
+
+func (c *Client) hasPassword() bool { return c.Username != "" && c.Password != "" }
+
+// loginForStream gets the new token with which clientv3 opens each stream (streamClientInterceptor).
+func (c *Client) loginForStream(ctx context.Context) error {
+	for {
+		if err := c.login(ctx); !isConnectionError(err) {
+			return err
+		}
+	}
+}
+
+// isConnectionError tells whether the connection failed. An error that a member returned does not count.
+func isConnectionError(err error) bool {
+	const prefix = "rpc error: code = Unavailable"
+	return err != nil && len(err.Error()) > len(prefix) && err.Error()[:len(prefix)] == prefix
 }
 
 // checkVersion asks all endpoints: each member here is new enough, if it answers.
@@ -217,8 +234,22 @@ type reply struct {
 	why    string
 }
 
-// rpc sends a message to any of the endpoints and reads the answer.
-func (c *Client) rpc(ctx context.Context, endpoints []string, manner []int64, method string, request, response any) error {
+// rpc sends a request to any of the endpoints. If a member does not accept the token, it logs in and tries again.
+func (c *Client) rpc(ctx context.Context, endpoints []string, manner []int64, method string, request, response any) (err error) {
+	for attempt := 0; attempt < 100; attempt++ {
+		err = c.attempt(ctx, endpoints, manner, method, request, response)
+		if err != rpctypes.ErrInvalidAuthToken && err != rpctypes.ErrUserEmpty || !c.hasPassword() {
+			break
+		}
+		if err := c.login(ctx); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// attempt sends a request with the current token and reads the response.
+func (c *Client) attempt(ctx context.Context, endpoints []string, manner []int64, method string, request, response any) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -255,20 +286,11 @@ func (c *Client) rpc(ctx context.Context, endpoints []string, manner []int64, me
 			return ctx.Err()
 		}
 	}
-	switch r.why {
-	case "":
-		wire.Unmarshal([]byte(r.answer), response)
-		return nil
-	case rpctypes.ErrInvalidAuthToken.Error():
-		// It was forgotten: a client that can log in does so again.
-		if c.Username != "" && c.Password != "" {
-			if err := c.login(ctx); err != nil {
-				return err
-			}
-			return c.rpc(ctx, endpoints, manner, method, request, response)
-		}
+	if r.why != "" {
+		return failure(r.code, r.why)
 	}
-	return failure(r.code, r.why)
+	wire.Unmarshal([]byte(r.answer), response)
+	return nil
 }
 
 // pick gives the endpoints in the order of this call: each begins with the next one.
@@ -286,9 +308,4 @@ func (c *Client) ask(ctx context.Context, method string, request, response any) 
 func (c *Client) dial(ctx context.Context, endpoint, method string, request, response any) error {
 	manner := append([]int64{0}, c.manner[1:]...)
 	return c.rpc(ctx, []string{endpoint}, manner, method, request, response)
-}
-
-// open begins a stream with its first message, at the first of the endpoints that answers.
-func (c *Client) open(method string, endpoints []string, message []byte) (stream int) {
-	return open(method, endpoints, message, c.token, c.manner)
 }

@@ -5,8 +5,6 @@ import (
 	"context"
 	"time"
 
-	"google.golang.org/grpc/codes"
-
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
@@ -86,6 +84,8 @@ type lessor struct {
 	changed chan struct{}
 	halted  chan struct{}
 	stream  int
+	// Whether the login for the next stream has succeeded.
+	hasToken bool
 	// When its two loops began to look: for renewals that are due, and for leases given up.
 	opened, began time.Time
 }
@@ -156,8 +156,11 @@ func (l *lessor) Leases(ctx context.Context) (*LeaseLeasesResponse, error) {
 func (l *lessor) KeepAliveOnce(ctx context.Context, id LeaseID) (*LeaseKeepAliveResponse, error) {
 	for {
 		resp := &pb.LeaseKeepAliveResponse{}
-		err := l.c.ask(ctx, "lease/keepalive", &pb.LeaseKeepAliveRequest{ID: int64(id)}, resp)
-		if e, ok := err.(rpctypes.EtcdError); ok && e.Code() == codes.Unavailable && ctx.Err() == nil {
+		err := l.c.loginForStream(ctx)
+		if err == nil {
+			err = l.c.ask(ctx, "lease/keepalive", &pb.LeaseKeepAliveRequest{ID: int64(id)}, resp)
+		}
+		if isConnectionError(err) {
 			continue
 		} else if err != nil {
 			return nil, err
@@ -237,6 +240,7 @@ func (l *lessor) end(id LeaseID, k *keepAlive) {
 // it opens another stream (retryConnWait).
 const look = 500 * time.Millisecond
 
+// renewal is a response, the reason why a stream or its login failed, or neither after a successful login.
 type renewal struct {
 	resp *pb.LeaseKeepAliveResponse
 	why  string
@@ -256,6 +260,18 @@ func (l *lessor) listen(stream int, to chan<- renewal) {
 		if why != "" {
 			return
 		}
+	}
+}
+
+// login gets the token for the next stream, and reports the result.
+func (l *lessor) login(to chan<- renewal) {
+	var r renewal
+	if err := l.c.login(WithRequireLeader(l.ctx)); err != nil {
+		r.why = err.Error()
+	}
+	select {
+	case to <- r:
+	case <-l.ctx.Done():
 	}
 }
 
@@ -316,13 +332,23 @@ func (l *lessor) run() {
 // renew asks for what is due, up a new stream if the one before has ended.
 func (l *lessor) renew(heard chan<- renewal) {
 	now := time.Now()
+	if l.opened.After(now) {
+		return
+	}
 	for id, k := range l.kept {
 		if k.next.After(now) {
 			continue
 		}
+		if l.stream == 0 && l.c.hasPassword() && !l.hasToken {
+			// No renewal is due until the login has ended.
+			l.opened = now.Add(24 * time.Hour)
+			go l.login(heard)
+			return
+		}
 		request := wire.Marshal(&pb.LeaseKeepAliveRequest{ID: int64(id)})
 		if l.stream == 0 {
-			l.stream, l.opened = l.c.open("lease/keepalive", l.c.pick(), request), now
+			l.stream = open("lease/keepalive", l.c.pick(), request, l.c.token, l.c.manner)
+			l.opened, l.hasToken = now, false
 			go l.listen(l.stream, heard)
 		} else {
 			send(l.stream, request)
@@ -346,6 +372,10 @@ func (l *lessor) take(r renewal) {
 		if r.why == rpctypes.ErrNoLeader.Error() {
 			l.closeRequireLeader()
 		}
+		return
+	}
+	if r.resp == nil {
+		l.opened, l.hasToken = time.Now(), true
 		return
 	}
 	id := LeaseID(r.resp.ID)

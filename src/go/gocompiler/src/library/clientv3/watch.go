@@ -64,27 +64,23 @@ type watcher struct {
 	cancel context.CancelFunc
 	// The open streams, and whether they require a leader.
 	streams map[int]bool
-	// Where those that do are, and the others: etcd's client has one stream for all.
-	places map[bool][]string
+	// etcd's client has one gRPC stream for the watches that require a leader, and one for the others.
+	shared map[bool]*sharedStream
+}
+
+// sharedStream is what the watches on one gRPC stream have in common.
+type sharedStream struct {
+	endpoints []string
+	token     string
+	watches   int
 }
 
 func NewWatcher(c *Client) Watcher {
 	ctx, cancel := context.WithCancel(context.Background())
-	return &watcher{c, ctx, cancel, map[int]bool{}, map[bool][]string{}}
+	return &watcher{c, ctx, cancel, map[int]bool{}, map[bool]*sharedStream{false: {}, true: {}}}
 }
 
 func (w *watcher) Close() error { w.cancel(); return nil }
-
-// place gives the endpoints in the order in which the watches under way have them.
-func (w *watcher) place(strict bool) []string {
-	for _, other := range w.streams {
-		if other == strict {
-			return w.places[strict]
-		}
-	}
-	w.places[strict] = w.c.pick()
-	return w.places[strict]
-}
 
 // RequestProgress asks how far the watches are that were begun with such a context.
 func (w *watcher) RequestProgress(ctx context.Context) error {
@@ -116,23 +112,8 @@ func (w *watcher) Watch(ctx context.Context, key string, opts ...OpOption) Watch
 		close(out)
 		return out
 	}
-	method, strict := "watch", ctx.Value(leaderKey{}) != nil
-	if strict {
-		method = "watch/leader"
-	}
-	stream := w.c.open(method, w.place(strict), wire.Marshal(r))
-	w.streams[stream] = strict
-	created, ended := make(chan struct{}), make(chan struct{})
-	go func() {
-		select {
-		case <-ctx.Done():
-		case <-w.ctx.Done():
-		case <-ended:
-		}
-		delete(w.streams, stream)
-		hang(stream)
-	}()
-	go w.listen(ctx, stream, op.createdNotify, out, created, ended)
+	created := make(chan struct{})
+	(&watch{w: w, ctx: ctx, request: r, notify: op.createdNotify, out: out, created: created}).start()
 	select {
 	case <-created:
 	case <-ctx.Done():
@@ -147,39 +128,114 @@ func closed(err error) WatchResponse {
 	return WatchResponse{Canceled: true, closeErr: err}                               // until 3.7
 }
 
-// listen passes on what comes down a stream, until it ends.
-func (w *watcher) listen(ctx context.Context, stream int, notify bool, out chan WatchResponse, created, ended chan struct{}) {
-	defer close(out)
-	defer close(ended)
-	begun := false
-	pass := func(wr WatchResponse) bool {
-		select {
-		case out <- wr:
-			return true
-		case <-ctx.Done():
-		case <-w.ctx.Done():
+// watch is one call of Watch.
+type watch struct {
+	w   *watcher
+	ctx context.Context
+	// Its start revision advances, so that the watch can be opened again.
+	request *pb.WatchCreateRequest
+	notify  bool
+	out     chan WatchResponse
+	// It is closed and set to nil at the first response.
+	created chan struct{}
+}
+
+// start opens the watch, and passes on its responses in the background.
+func (wt *watch) start() {
+	stream, err := wt.open(false)
+	go func() {
+		defer close(wt.out)
+		for err == nil && wt.listen(stream) {
+			stream, err = wt.open(true)
 		}
+		if err != nil {
+			wt.fail(err)
+		}
+	}()
+}
+
+// open sends the watch's request. A new or reconnected gRPC stream gets a new token first.
+func (wt *watch) open(isReconnected bool) (int, error) {
+	w, strict := wt.w, wt.ctx.Value(leaderKey{}) != nil
+	shared := w.shared[strict]
+	if shared.watches == 0 || isReconnected {
+		if err := w.c.loginForStream(wt.ctx); err != nil {
+			return 0, err
+		}
+		shared.token = w.c.token
+	}
+	if shared.watches == 0 {
+		shared.endpoints = w.c.pick()
+	}
+	method := "watch"
+	if strict {
+		method = "watch/leader"
+	}
+	stream := open(method, shared.endpoints, wire.Marshal(wt.request), shared.token, w.c.manner)
+	w.streams[stream] = strict
+	shared.watches++
+	return stream, nil
+}
+
+// markCreated lets Watch return. It tells whether this is the watch's first response.
+func (wt *watch) markCreated() bool {
+	if wt.created == nil {
 		return false
 	}
-	for {
-		message, code, why := hear(stream)
-		if !begun {
-			begun = true
-			close(created)
+	close(wt.created)
+	wt.created = nil
+	return true
+}
+
+func (wt *watch) pass(wr WatchResponse) bool {
+	select {
+	case wt.out <- wr:
+		return true
+	case <-wt.ctx.Done():
+	case <-wt.w.ctx.Done():
+	}
+	return false
+}
+
+func (wt *watch) fail(err error) {
+	wt.markCreated()
+	if wt.ctx.Err() == nil && wt.w.ctx.Err() == nil {
+		wt.pass(closed(err))
+	}
+}
+
+// listen passes on a stream's responses until it ends. It returns true if the stream was reconnected to a
+// member that does not know its token.
+func (wt *watch) listen(stream int) (needsToken bool) {
+	w, ended := wt.w, make(chan struct{})
+	defer close(ended)
+	go func() {
+		select {
+		case <-wt.ctx.Done():
+		case <-w.ctx.Done():
+		case <-ended:
 		}
+		w.shared[w.streams[stream]].watches--
+		delete(w.streams, stream)
+		hang(stream)
+	}()
+	for wasAccepted := false; ; wasAccepted = true {
+		message, code, why := hear(stream)
 		if why != "" {
-			if ctx.Err() == nil && w.ctx.Err() == nil {
-				pass(closed(failure(code, why)))
-			}
-			return
+			wt.fail(failure(code, why))
+			return false
 		}
 		resp := &pb.WatchResponse{}
 		wire.Unmarshal([]byte(message), resp)
 		if resp.Created && resp.Canceled && resp.CancelReason != "" {
-			pass(closed(failure(9, resp.CancelReason)))
-			return
+			if wasAccepted && w.c.hasPassword() {
+				return true
+			}
+			wt.fail(failure(9, resp.CancelReason))
+			return false
 		}
-		if resp.Created && !notify && !resp.Canceled {
+		wt.advance(resp)
+		if isFirst := wt.markCreated(); resp.Created && !resp.Canceled && !(isFirst && wt.notify) {
 			continue
 		}
 		wr := WatchResponse{CompactRevision: resp.CompactRevision, Canceled: resp.Canceled, Created: resp.Created}
@@ -189,8 +245,20 @@ func (w *watcher) listen(ctx context.Context, stream int, notify bool, out chan 
 		for i, ev := range resp.Events {
 			wr.Events[i] = (*Event)(ev)
 		}
-		if !pass(wr) || resp.Canceled {
-			return
+		if !wt.pass(wr) || resp.Canceled {
+			return false
 		}
+	}
+}
+
+// advance sets the revision from which the watch resumes (serveSubstream).
+func (wt *watch) advance(resp *pb.WatchResponse) {
+	if count := len(resp.Events); count > 0 {
+		wt.request.StartRevision = resp.Events[count-1].Kv.ModRevision + 1
+	} else if !resp.Created {
+		wt.request.StartRevision = resp.Header.GetRevision()
+		wt.request.StartRevision++ // since 3.7
+	} else if wt.request.StartRevision == 0 {
+		wt.request.StartRevision = resp.Header.GetRevision()
 	}
 }
