@@ -6,7 +6,7 @@ import { Visitor } from "../visitor.mjs";
 
 /** Inserts the command that is offered instead of a Redis command, and runs it. */
 async function take(visitor, wanted) {
-  await visitor.page.locator(".composer__choices").getByTitle("instead of the Redis command").click();
+  await visitor.page.locator("[data-kind=hint] button").last().click();
   const line = await visitor.prompt().inputValue();
   assert.match(line, wanted);
   await visitor.prompt().fill("");
@@ -16,13 +16,13 @@ async function take(visitor, wanted) {
 async function fromRedis(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { err } = await visitor.type("set foo bar");
-  assert.deepEqual(err, ["set is a Redis command, not an etcd command. Try: etcdctl put foo bar"]);
+  assert.deepEqual(err, ["set is a Redis command, not an etcd command"]);
   await take(visitor, /^etcdctl put foo bar$/);
   const { command, out } = await visitor.lastAnswer();
   assert.deepEqual([command, out], ["$ etcdctl put foo bar", ["OK"]]);
   for (const [redis, etcd, answer] of [
     ["keys *", /^etcdctl get "" --prefix --keys-only$/, ["foo", ""]],
-    ["setex tea 60 hot", /^etcdctl lease grant 60 && /, /OK/],
+    ["SET tea hot EX 60", /^etcdctl lease grant 60 && /, /OK/],
     ["ttl tea", /^etcdctl lease timetolive [0-9a-f]+$/, /remaining/],
     ["set visits 41", /put visits 41/, ["OK"]],
     ["incr visits", /^etcdctl txn <<< /, /SUCCESS/],
@@ -38,7 +38,7 @@ async function fromRedis(browser, base) {
   await visitor.button(visitor.names.language).click();
   visitor.speaks("zh");
   await visitor.type("set foo bar");
-  assert.deepEqual((await visitor.lastAnswer()).err, ["set 是 Redis 命令，不是 etcd 命令。试试：etcdctl put foo bar"]);
+  assert.deepEqual((await visitor.lastAnswer()).err, ["set 是 Redis 命令，不是 etcd 命令"]);
   await visitor.leave();
 }
 

@@ -199,9 +199,33 @@ fn a_shell_that_uses_all_members_lists_them_only_if_a_fault_needs_that() {
     submit(&mut session, &shell, "etcdctl put a 2", 8);
     let text = validated_draft(&session);
     let list = "--endpoints=127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";
+    assert!(text.contains("$ etcdctl put a 1\n"), "{text}");
+    assert!(text.contains(&format!("{list} watch b\n")), "{text}");
     assert!(text.contains(&format!("{list} put a 2\n")), "{text}");
     assert!(
         expectations(&text).contains(&"put a = 2 after r2"),
         "{text}"
     );
+}
+
+#[test]
+fn draft_keeps_the_pauses_in_which_a_lease_counts_down_or_a_link_is_cut() {
+    let mut session = session_after(Config::tutorial(), &["etcdctl put idle 1"]);
+    for (line, seconds) in [
+        ("etcdctl lease grant 20", 0),
+        ("etcdctl put job 1 --lease=$LEASE", 15),
+        ("etcdctl lease timetolive $LEASE", 1),
+        ("etcdctl lease revoke $LEASE", 9),
+        ("sim isolate infra3", 70),
+        ("sim heal", 1),
+    ] {
+        submit(&mut session, FIRST_SHELL, line, seconds);
+        session.advance(Micros::from_ms(100));
+    }
+    let text = validated_draft(&session);
+    let sleeps: Vec<&str> = text
+        .lines()
+        .filter_map(|line| line.strip_prefix("$ sleep "))
+        .collect();
+    assert_eq!(sleeps, ["15", "1", "50", "20"], "{text}");
 }

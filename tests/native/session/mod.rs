@@ -22,6 +22,7 @@ mod exercises;
 mod explanations;
 mod external_clients;
 mod found_programs;
+mod go_client_recovery;
 mod go_variables;
 mod goshell;
 mod graceful_shutdown;

@@ -3,7 +3,6 @@
 
 use super::*;
 use session::{ALL_MEMBERS, script::parse_config};
-use sim::STALLED_MESSAGES_MAX;
 
 const ENDPOINTS: [&str; 3] = ["127.0.0.1:2379", "127.0.0.1:22379", "127.0.0.1:32379"];
 
@@ -45,7 +44,8 @@ fn timed_out_write_commits_after_the_heal_only_if_its_connection_survives() {
         ("cuts=drop", "true", false),
         ("raft=paper", "true", false),
         ("", "sim restart infra3", true),
-        ("", "sim restart infra3; sleep 50", true),
+        ("", "sim restart infra3; sleep 40", true),
+        ("", "sim restart infra3; sleep 55", false),
         ("", "sim kill infra3 --power; sim restart infra3", false),
         ("", "sim restart infra1", false),
         ("", "sim restart infra2", true),
@@ -53,6 +53,58 @@ fn timed_out_write_commits_after_the_heal_only_if_its_connection_survives() {
     ] {
         let actual = is_timed_out_put_committed(settings, meanwhile);
         assert_eq!(actual, is_committed, "{settings}: {meanwhile}");
+    }
+}
+
+/// On etcd 3.7.4, such a write committed after a cut of 130 s, but not after 180 s.
+#[test]
+fn keep_alive_closes_a_connection_that_is_cut_or_loses_everything() {
+    for fault in ["sim isolate infra3", "sim loss infra3 infra1 100%"] {
+        for (seconds, is_committed) in [(130, true), (180, false)] {
+            let mut session = new_cluster("");
+            let put = "etcdctl put late 1 --endpoints=:32379 --command-timeout=1s";
+            stderr_of(&mut session, &format!("{fault}; {put}"));
+            advance(&mut session, Micros::from_secs(seconds));
+            stdout_of(&mut session, "sim heal; sleep 3");
+            assert_eq!(
+                has_key(&session, "late"),
+                is_committed,
+                "{fault}: {seconds} s"
+            );
+        }
+    }
+}
+
+/// On etcd 3.7.4 with 5% packet loss, all of 100 writes through a follower succeeded.
+#[test]
+fn light_loss_delays_requests_but_loses_none() {
+    let count_successes = |settings: &str| {
+        let mut session = new_cluster(settings);
+        stdout_of(
+            &mut session,
+            "L=$(etcdctl lease grant 600 | cut -d' ' -f2); sim loss 5%",
+        );
+        let requests = "for i in $(seq 100); do etcdctl put k $i --endpoints=:22379 --command-timeout=2s && \
+             timeout 2 etcdctl lease keep-alive --once $L --endpoints=:22379; done >log 2>&1; true";
+        submit(&mut session, SHELL, requests);
+        advance(&mut session, Micros::from_secs(120));
+        stdout_of(&mut session, "grep -c -e OK -e keepalived log")
+    };
+    assert_eq!(count_successes(""), "200\n");
+    assert_ne!(count_successes("cuts=drop"), "200\n");
+}
+
+#[test]
+fn next_command_sees_a_write_on_every_healthy_member() {
+    for seed in 1..=4 {
+        let mut session = new_cluster(&format!("seed={seed}"));
+        for endpoint in ENDPOINTS {
+            let line = format!(
+                "etcdctl put a {endpoint} >log; etcdctl get a --consistency=s --print-value-only --endpoints={endpoint}; \
+                 etcdctl put b 1 >log; timeout 1 etcdctl watch b --endpoints={endpoint}; true"
+            );
+            assert_eq!(stdout_of(&mut session, &line), format!("{endpoint}\n"));
+        }
     }
 }
 
@@ -98,7 +150,7 @@ fn one_way_cut_soon_stalls_the_opposite_direction() {
 }
 
 #[test]
-fn an_hour_with_a_cut_link_keeps_a_bounded_queue() {
+fn long_cut_keeps_a_bounded_queue() {
     let mut session = new_playground("");
     submit(
         &mut session,
@@ -107,11 +159,10 @@ fn an_hour_with_a_cut_link_keeps_a_bounded_queue() {
     );
     stdout_of(&mut session, "sleep 1; sim isolate infra3");
     advance(&mut session, Micros::from_secs(3_600));
-    assert_eq!(
-        session.world().stalled_message_count(0, 2),
-        STALLED_MESSAGES_MAX
-    );
-    assert!(session.world().stalled_packets().count() <= 4 * STALLED_MESSAGES_MAX);
+    assert_eq!(session.world().stalled_packets().count(), 0);
+    stdout_of(&mut session, "sim heal; sleep 1; sim isolate infra3");
+    advance(&mut session, Micros::from_secs(160));
+    assert!(session.world().stalled_message_count(0, 2) > 1_000);
     stdout_of(&mut session, "sim heal");
     assert!(
         session.world().packets().len() < 100,

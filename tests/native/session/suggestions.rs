@@ -1,5 +1,5 @@
 //! Tests for the suggested next command. Each suggestion works and leads to the next until all
-//! topics are covered, and a Redis command suggests a working etcd equivalent.
+//! topics are covered.
 
 use lesson::LessonLine;
 use session::{
@@ -9,7 +9,7 @@ use session::{
 };
 use units::Micros;
 
-use super::{SHELL, advance, ready_session, stdout_of, submit};
+use super::{SHELL, advance, ready_session, submit};
 
 /// Submits a command line and waits for it to finish.
 fn run_to_completion(session: &mut Session, line: &str) {
@@ -29,9 +29,6 @@ fn wait_until_idle(session: &mut Session) {
 
 /// Runs a suggested command the way the web app does.
 fn run_suggestion(session: &mut Session, next: &SuggestedCommand) {
-    if let Reason::Redis(_) = next.reason {
-        return run_to_completion(session, &next.line);
-    }
     let line = LessonLine {
         shell: Some(next.beside.as_deref().unwrap_or(SHELL).to_owned()),
         text: next.line.clone(),
@@ -111,48 +108,4 @@ fn suggestions_skip_what_the_user_already_did() {
         run_to_completion(&mut session, line);
     }
     assert_eq!(follow_all_suggestions(&mut session), [Reason::Watch]);
-}
-
-#[test]
-fn redis_commands_suggest_working_etcdctl_equivalents() {
-    let mut session = ready_session();
-    for (redis, key, value) in [
-        ("set foo bar", "foo", "bar"),
-        ("SET foo 'two words'", "foo", "two words"),
-        ("setnx foo other", "foo", "two words"),
-        ("setnx new 1", "new", "1"),
-        ("incr new", "new", "2"),
-        ("incrby new 40", "new", "42"),
-        ("decr new", "new", "41"),
-        ("incr fresh", "fresh", "1"),
-        ("setex tea 60 hot", "tea", "hot"),
-        ("expire new 60", "new", "41"),
-        ("persist new", "new", "41"),
-        ("mset a 1 b 2", "b", "2"),
-        ("hset user name ann", "user/name", "ann"),
-        ("publish news hello", "news", "hello"),
-    ] {
-        run_to_completion(&mut session, redis);
-        let next = session.suggest_next_command(SHELL).expect(redis);
-        assert!(matches!(next.reason, Reason::Redis(_)), "{redis}: {next:?}");
-        run_suggestion(&mut session, &next);
-        let found = stdout_of(&mut session, &format!("get {key} --print-value-only"));
-        assert_eq!(found.trim_end(), value, "{redis}: {}", next.line);
-    }
-    for redis in [
-        "keys u*",
-        "ttl tea",
-        "exists foo",
-        "hgetall user",
-        "ping",
-        "info",
-        "dbsize",
-    ] {
-        run_to_completion(&mut session, redis);
-        let next = session.suggest_next_command(SHELL).expect(redis);
-        run_suggestion(&mut session, &next);
-        let report = session.output(SHELL).expect("the command has run");
-        assert_eq!(report.exit, Some(0), "{redis}: {}", next.line);
-        assert!(!report.stdout.is_empty(), "{redis}: {}", next.line);
-    }
 }

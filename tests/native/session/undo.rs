@@ -158,3 +158,30 @@ fn session_without_other_branches_keeps_the_playhead_and_drops_rewound_commands(
         (session.hash(), true, session.end_time())
     );
 }
+
+#[test]
+fn undo_takes_back_a_stop_and_nothing_else() {
+    let shell = || SHELL.to_owned();
+    for stop in [
+        Input::Interrupt { shell: shell() },
+        Input::Signal {
+            shell: shell(),
+            signal: Signal::Kill,
+        },
+        Input::CloseShell { name: shell() },
+    ] {
+        let mut session = ready_session();
+        enter(&mut session, "watch cfg");
+        stdout_of(&mut session, "etcdctl put important 1");
+        let hash = session.hash();
+        session.apply_input(stop).expect("the shell exists");
+        let stopped = session.hash();
+        // While time waits, the next command has the same time as the stop.
+        submit(&mut session, "api", "etcdctl put later 1");
+        assert!(play::undo(&mut session));
+        assert_eq!((session.hash(), session.jobs().len()), (stopped, 0));
+        assert!(play::undo(&mut session));
+        assert_eq!((session.hash(), session.jobs().len()), (hash, 1));
+        assert_eq!(play::undone_command(&session), None);
+    }
+}

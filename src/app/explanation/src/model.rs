@@ -88,7 +88,7 @@ pub struct Arrow {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     Delivered,
-    /// It was stalled, and delivered after its link was healed.
+    /// It was stalled, and delivered after a heal or a retransmission.
     Late,
     /// It was delivered, but its receiver was in a newer term by then.
     Outdated,

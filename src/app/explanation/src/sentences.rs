@@ -279,8 +279,8 @@ sentences! {
         "This message from {who} was the last that {member} got from a leader.",
         "{member} 最后一次收到 Leader {who} 的消息。";
     DelayedContact(who: String, leader: String, has_entries: bool)
-        "An old message from {leader}, which the cut had stalled, reached {who} only now, and restarted its election timer.{has_entries|| The stalled messages also carried log entries.}",
-        "{leader} 的一条旧消息滞留在断开的链路上，这时才到达 {who}，重置了它的选举计时器。{has_entries||滞留的消息还带来了日志条目。}";
+        "An old message from {leader}, which had been stalled on its link, reached {who} only now, and restarted its election timer.{has_entries|| The stalled messages also carried log entries.}",
+        "{leader} 的一条旧消息滞留在链路上，这时才到达 {who}，重置了它的选举计时器。{has_entries||滞留的消息还带来了日志条目。}";
     TimedOutAndPolled(who: String)
         "The random election timer of {who} ran out, so it asked for pre-votes.",
         "{who} 的随机选举计时器到期，于是发起预投票。";
@@ -329,7 +329,7 @@ sentences! {
         "这是安全的：多数派已经进入任期 {term}，{old} 无法再提交新的写入。";
 
     Granted(who: String, ttl: Span) "{who} created the lease, and started a countdown of {ttl}.", "{who} 创建了租约，开始 {ttl}的倒计时。";
-    LastRenewal(who: String, ttl: Span) "{who} got its last renewal, and restarted the countdown at {ttl}.", "{who} 收到最后一次续约，把倒计时重置为 {ttl}。";
+    LastRenewal(who: String, ttl: Span) "{who} got the last renewal, and restarted the countdown at {ttl}. Any earlier renewals are not shown.", "{who} 收到最后一次续约，把倒计时重置为 {ttl}。更早的续约（如有）没有列出。";
     RenewalUnanswered(member: String) "The client sent its last renewal to {member}, and got no reply.", "客户端把最后一次续约发给 {member}，没有得到回复。";
     RestartedCountdown(who: String, ttl: Span, grace: Span, left: Span)
         "Only a leader counts down, so the new leader {who} started again: the full {ttl} plus a grace period of {grace}. That left {left}.",

@@ -374,25 +374,30 @@ impl List<'_> {
         let session = self.writer.session;
         let lane = facts::watch_lane(session, self.member, watch)?;
         let keys = (lane.watch.key.clone(), lane.watch.range_end.clone());
-        let oldest = facts::readable_revisions(session, self.member).0;
-        match (lane.status, lane.connections.last()) {
-            (WatchStatus::Connected | WatchStatus::Connecting, connection) => {
+        let (oldest, newest) = facts::readable_revisions(session, self.member);
+        let resume_revision = lane.resume_revision.filter(|revision| *revision >= oldest);
+        match lane.status {
+            WatchStatus::Connected | WatchStatus::Connecting => {
                 let job = session.jobs().into_iter().find(|job| lane.is_of(job))?;
-                if let Some((_, Some(closed))) = connection
+                if let Some((_, Some(_))) = lane.connections.last()
                     && job.has_one_endpoint
-                    && closed + 1 >= oldest
+                    && resume_revision.is_some()
                 {
-                    self.add_watch(keys, Some(closed + 1));
+                    self.add_watch(keys, resume_revision);
                     self.actions.last_mut()?.kind = ActionKind::WatchOnAllEndpoints;
                 }
                 self.add_stop(job);
             }
-            (WatchStatus::Ended, Some((_, Some(closed)))) if closed + 1 >= oldest => {
-                self.add_watch(keys, Some(closed + 1));
+            WatchStatus::Ended if resume_revision.is_some() => {
+                self.add_watch(keys, resume_revision)
             }
+            // With these revisions, no change can fall between the read and the watch.
             _ => {
-                self.add_call(ActionKind::Read, Request::Range(read(keys.clone(), 0)));
-                self.add_watch(keys, None);
+                self.add_call(
+                    ActionKind::ReadAt(newest),
+                    Request::Range(read(keys.clone(), newest)),
+                );
+                self.add_watch(keys, Some(newest + 1));
             }
         }
         Some(())

@@ -99,7 +99,6 @@ pub use node::{Limits, MembershipState, Node, Power};
 pub use planned_crash::CrashStep;
 pub use protocol_event::{ProtocolEvent, ProtocolEventKind};
 pub use restore::BootRefusal;
-pub use stall::STALLED_MESSAGES_MAX;
 pub use stream::OpenStreamInfo;
 pub use trail::{Decision, DecisionRecord, Trail};
 pub use watch_history::{ClientWatcher, ReceivedWatchMessage, WatchMessageKind, WatchTotals};

@@ -18,7 +18,7 @@ use units::{List, Map, Micros, Rng, StateHash};
 
 /// The number of messages that can be stalled in one direction of a link. This limit bounds the
 /// simulator's memory. A real link is limited by the size of its buffers.
-pub const STALLED_MESSAGES_MAX: usize = 4_096;
+const STALLED_MESSAGES_MAX: usize = 4_096;
 
 /// How long a sender keeps sending new data that is not acknowledged. It is Linux's minimum
 /// retransmission timeout, after which TCP only repeats its oldest segment.

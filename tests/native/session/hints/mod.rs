@@ -2,6 +2,7 @@
 //! meant. Each suggested command must work, and correct commands must get no hint.
 
 mod cluster;
+mod redis;
 mod sweep;
 
 use session::view::Hint;
@@ -412,7 +413,7 @@ const REVISION_CASES: &[HintCase] = &[
     hint_case(
         COMPACTED_SETUP,
         "watch a --rev=2",
-        "watch a --rev=3",
+        "get a --rev=4 && watch a --rev=5",
         "3",
         "watch a --rev=4",
     ),
@@ -440,8 +441,8 @@ const REVISION_CASES: &[HintCase] = &[
     hint_case(
         &["put c 1", "put a 2", "put b 3"],
         "get '' --prefix --sort-by=MODIFY --limit=1",
-        "get '' --prefix --sort-by=MODIFY --limit=1 --order=DESCEND",
-        "b",
+        "get '' --prefix --sort-by=MODIFY --limit=1 --order=ASCEND",
+        "c",
         "get '' --prefix --sort-by=MODIFY --limit=2",
     ),
     hint_case(
@@ -514,5 +515,34 @@ fn replacement_for_a_v2_command_has_the_same_effect() {
     ] {
         let (_, hint) = run_and_get_hint(&mut ready_session(), &format!("etcdctl {old}"));
         assert_eq!(hint.map(|hint| hint.line), Some(None), "{old}");
+    }
+}
+
+#[test]
+fn hint_after_a_compaction_shows_that_a_key_was_deleted() {
+    let setup = &["put /c/a 1", "del /c/a", "put /c/b 1", "compaction 4"];
+    assert_hints(&[hint_case(
+        setup,
+        "etcdctl watch /c/ --prefix --rev 3 --prev-kv",
+        "etcdctl get /c/ --prefix --rev=4 && etcdctl watch /c/ --prefix --prev-kv --rev=5",
+        "/c/b",
+        "get /c/b",
+    )]);
+}
+
+#[test]
+fn no_hint_suggests_a_command_with_another_meaning() {
+    for wrong in [
+        "del k3 k1",
+        "del /app",
+        "txn <<< $'value(\"k1\") >= \"1\"\\n\\nput k1 2\\n\\n'",
+        "txn <<EOF\nvalue(\"k1\")>=\"1\"\n\nput k1 2\n\n\nEOF",
+        "txn <<EOF\nvalue(\"k1\")==\"1\"\n\n\nput k1 2\n\nEOF",
+        "txn <<EOF\nexists(\"k1\") = \"1\"\n\nput k1 2\n\n\nEOF",
+    ] {
+        let mut session = ready_session();
+        run_and_get_hint(&mut session, "put k1 1; put k2 1; put k3 1; put /app/a 1");
+        let (_, hint) = run_and_get_hint(&mut session, wrong);
+        assert_eq!(hint.and_then(|hint| hint.line), None, "{wrong}");
     }
 }

@@ -143,3 +143,18 @@ fn watch_whose_only_member_died_resumes_on_all_endpoints() {
         "PUT\na\nmissed\n"
     );
 }
+
+#[test]
+fn watch_at_a_member_that_was_cut_off_resumes_after_its_last_event() {
+    let mut session = ready_session();
+    enter(&mut session, "etcdctl watch a --endpoints=127.0.0.1:32379");
+    stdout_of(
+        &mut session,
+        "put a seen; sleep 0.1; sim isolate infra3; put a missed; sleep 10; sim heal",
+    );
+    let watch = Subject::of_watch(&model(&session, 9).activity.watches[0]);
+    assert_eq!(
+        act(&mut session, &watch, &ActionKind::WatchFrom(3)),
+        "PUT\na\nmissed\n"
+    );
+}

@@ -15,8 +15,7 @@ use crate::{
     commands::watch_with_start_revision,
     scene::{COMMAND_RECORD_CHARS_MAX, CommandRecord, Scene},
     view::{
-        AlternativeMember, DroppedEntry, FailureDetails, LineKind, RecordKind, RetrySuggestion,
-        ShellState, Span, Successor, WriteOutcome, WriteStatus,
+        AlternativeMember, DroppedEntry, FailureDetails, RecordKind, RetrySuggestion, Span, Successor, WriteOutcome, WriteStatus,
     },
 };
 use etcd::record::request_id_of;
@@ -92,7 +91,7 @@ impl Session {
         Some(member_name(scene, member?))
     }
 
-    /// Whether a write of the command on transcript line `line` is stalled on a cut link, and in no log.
+    /// Whether a write of the command on transcript line `line` is stalled on a link, and in no log.
     pub fn has_stalled_write(&self, shell: &str, line: u64) -> bool {
         let (scene, world) = (&self.scene, self.scene.world());
         let run = scene.run_started_by(shell, line);
@@ -131,17 +130,9 @@ impl Session {
 /// Returns the watch command with `--rev` set to continue after its last event, because a fresh
 /// watch would miss events. Returns `None` if the command can't be resumed this way.
 fn resumed_watch_command(scene: &Scene, last: &CommandRecord) -> Option<String> {
-    let shell = scene.shell(&last.shell)?;
-    let lines = shell.transcript.lines_from(last.line).rev();
-    let mut last_event = lines.filter(|line| line.kind == LineKind::Out);
-    let last_event = last_event.find_map(|line| line.did.as_ref()?.revision);
-    // A running watch that has printed no events is up to date with its member.
-    let member_revision = || {
-        let world = scene.world();
-        let node = world.node(world.member_at(&shell.endpoint)?)?;
-        (shell.state() == ShellState::Holding).then(|| node.state().store.revision())
-    };
-    watch_with_start_revision(&last.text, last_event.or_else(member_revision)? + 1)
+    let records = scene.updated_watch_log(scene.watch_log.clone());
+    let record = records.iter().find(|record| record.run == last.run)?;
+    watch_with_start_revision(&last.text, record.resume_revision()?)
 }
 
 /// Suggests another member for a command that timed out or is still waiting. This applies only if

@@ -224,6 +224,7 @@ fn watch_lane(record: &WatchRecord, store: &Store, columns: &[u64]) -> Option<Wa
         events,
         is_stalled: false,
         stuck_at: None,
+        resume_revision: record.resume_revision(),
         has_resumed_at_its_start: record.has_resumed_at_its_start(),
     })
 }

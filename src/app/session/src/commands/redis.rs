@@ -3,12 +3,16 @@
 //! Arguments are kept as typed, including quotes. This module must not read the store: it gets the
 //! state of a key from a callback.
 
+use std::num::NonZeroU64;
+
 use ::shell::grammar::simple_command_words;
+use forms::quoting::shell_quote;
+use units::golang::quote;
 
 /// The current value and lease of a key, which some Redis commands need for their translation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct KeyState {
-    /// The key's value. `None` if the key does not exist or its value is not UTF-8.
+    /// The key's value. `None` if the key does not exist.
     pub(crate) value: Option<String>,
     /// The ID of the key's lease, if it has one.
     pub(crate) lease: Option<String>,
@@ -47,28 +51,20 @@ fn translate_single_key(
     rest: &[&str],
     lookup: &dyn Fn(&str) -> KeyState,
 ) -> Option<String> {
-    // The option in `SET key value EX 10` is case-insensitive.
-    let option = rest.get(2).map(|text| text.to_ascii_lowercase());
-    let has_option = |name: &str| option.as_deref() == Some(name);
     let line = match (name, rest) {
         ("set", []) => "put foo bar".to_owned(),
-        ("set" | "publish", [key, value]) => format!("put {key} {value}"),
-        ("getset", [key, value]) => format!("put {key} {value} --prev-kv"),
-        ("set", [key, value, _, time]) if has_option("ex") => {
-            format_put_with_lease(key, value, time)
-        }
-        ("set", [key, value, _, time]) if has_option("px") => {
-            let seconds = time.parse::<u64>().ok()?.div_ceil(1_000);
-            format_put_with_lease(key, value, &seconds.to_string())
-        }
-        ("set", [key, value, _]) if has_option("nx") => format_put_if_absent(key, value),
-        ("setnx", [key, value]) => format_put_if_absent(key, value),
-        ("setex", [key, time, value]) => format_put_with_lease(key, value, time),
-        ("expire", [key, time, ..]) => {
-            format!("lease grant {time} && etcdctl put {key} --ignore-value --lease=$LEASE")
+        ("set", [key, value, options @ ..]) => translate_set(key, value, options, lookup)?,
+        ("publish", [key, value]) => format!("put {key} {value}"),
+        ("getset", [key, value]) => translate_set(key, value, &["get"], lookup)?,
+        ("setnx", [key, value]) => translate_set(key, value, &["nx"], lookup)?,
+        ("setex", [key, time, value]) => translate_set(key, value, &["ex", time], lookup)?,
+        ("psetex", [key, time, value]) => translate_set(key, value, &["px", time], lookup)?,
+        ("expire", [key, time]) => {
+            let seconds: NonZeroU64 = time.parse().ok()?;
+            format!("lease grant {seconds} && etcdctl put {key} --ignore-value --lease=$LEASE")
         }
         ("persist", [key]) => format!("put {key} --ignore-value"),
-        ("ttl" | "pttl", [key]) => match lookup(key) {
+        ("ttl" | "pttl", [key]) => match lookup(literal(key)?) {
             KeyState {
                 lease: Some(text), ..
             } => format!("lease timetolive {text}"),
@@ -77,7 +73,6 @@ fn translate_single_key(
             KeyState { .. } => format!("get {key}"),
         },
         ("get", [key]) => format!("get {key}"),
-        ("exists", [key, ..]) => format!("get {key} --keys-only"),
         ("incr", [key]) => format_increment_txn(key, 1, lookup)?,
         ("decr", [key]) => format_increment_txn(key, -1, lookup)?,
         ("incrby", [key, by]) => format_increment_txn(key, by.parse().ok()?, lookup)?,
@@ -89,47 +84,89 @@ fn translate_single_key(
     Some(line)
 }
 
+/// Translates `SET` with its options. Returns `None` if one of them has no equivalent.
+fn translate_set(
+    key: &str,
+    value: &str,
+    options: &[&str],
+    lookup: &dyn Fn(&str) -> KeyState,
+) -> Option<String> {
+    let (mut grant, mut flags, mut operator) = (String::new(), String::new(), None);
+    let mut options = options.iter();
+    while let Some(option) = options.next() {
+        match option.to_ascii_lowercase().as_str() {
+            unit @ ("ex" | "px") if grant.is_empty() => {
+                let time: NonZeroU64 = options.next()?.parse().ok()?;
+                let seconds = time.get().div_ceil(if unit == "px" { 1_000 } else { 1 });
+                grant = format!("lease grant {seconds} && etcdctl ");
+            }
+            "nx" if operator.is_none() => operator = Some('='),
+            "xx" if operator.is_none() => operator = Some('>'),
+            "get" => flags += " --prev-kv",
+            "keepttl" => flags += keep_lease_flag(&lookup(literal(key)?)),
+            _ => return None,
+        }
+    }
+    // The lease comes last, where `format_txn` looks for it.
+    if !grant.is_empty() {
+        flags += " --lease=$LEASE";
+    }
+    let Some(operator) = operator else {
+        return Some(format!("{grant}put {key} {value}{flags}"));
+    };
+    let (key, value) = (txn_word(key)?, txn_word(value)?);
+    let put = format!("put {key} {value}{flags}");
+    Some(grant + &format_txn(Some(format!("create({key}) {operator} \"0\"")), &[put]))
+}
+
 /// Translates a Redis command on several keys, a channel, a hash or a set. etcd has no hashes or
 /// sets, so their members become keys under a prefix.
 fn translate_multi_key(name: &str, rest: &[&str]) -> Option<String> {
-    let join_commands =
-        |lines: Vec<String>| (!lines.is_empty()).then(|| lines.join(" && etcdctl "));
-    let put_pairs = |rest: &[&str], parent: &str| {
-        let lines = rest.as_chunks::<2>().0.iter();
-        join_commands(
-            lines
-                .map(|lines| format!("put {parent}{} {}", lines[0], lines[1]))
-                .collect(),
-        )
+    let for_each_key = |verb: &str, flags: &str| {
+        let lines: Vec<String> = rest
+            .iter()
+            .map(|key| format!("{verb} {key}{flags}"))
+            .collect();
+        (!lines.is_empty()).then(|| lines.join(" && etcdctl "))
     };
     match (name, rest) {
-        ("keys" | "scan", []) | ("scan", _) => Some(LIST_ALL_KEYS.to_owned()),
-        ("keys", [pattern]) => {
-            let prefix = pattern.trim_matches(['"', '\'']);
-            let prefix = prefix.split(['*', '?', '[']).next().unwrap_or_default();
-            let prefix = if prefix.is_empty() { "\"\"" } else { prefix };
-            Some(format!("get {prefix} --prefix --keys-only"))
+        ("keys", []) | ("scan", [] | [_]) => Some(LIST_ALL_KEYS.to_owned()),
+        ("keys", [pattern]) => Some(format!("get {} --keys-only", translate_pattern(pattern)?)),
+        ("mget", _) => for_each_key("get", ""),
+        ("exists", _) => for_each_key("get", " --keys-only"),
+        ("del" | "unlink", _) => for_each_key("del", ""),
+        ("mset", pairs) => format_puts("", pairs),
+        ("hset" | "hmset", [parent, pairs @ ..]) => {
+            format_puts(&format!("{}/", literal(parent)?), pairs)
         }
-        ("mget", keys) => join_commands(keys.iter().map(|key| format!("get {key}")).collect()),
-        ("mset", rest) => put_pairs(rest, ""),
-        ("del" | "unlink", keys) => {
-            join_commands(keys.iter().map(|key| format!("del {key}")).collect())
-        }
-        ("hset" | "hmset", [parent, rest @ ..]) => put_pairs(rest, &format!("{parent}/")),
         ("hget", [parent, field]) => Some(format!("get {parent}/{field}")),
         ("hdel" | "srem", [parent, field]) => Some(format!("del {parent}/{field}")),
         ("hgetall", [parent]) => Some(format!("get {parent}/ --prefix")),
         ("hkeys" | "smembers", [parent]) => Some(format!("get {parent}/ --prefix --keys-only")),
         ("sadd", [parent, member]) => Some(format!("put {parent}/{member} \"\"")),
         ("subscribe", [channel]) => Some(format!("watch {channel}")),
-        ("psubscribe", [pattern]) => {
-            let prefix = pattern.trim_matches(['"', '\'']).trim_end_matches('*');
-            let prefix = if prefix.is_empty() { "\"\"" } else { prefix };
-            Some(format!("watch {prefix} --prefix"))
-        }
+        ("psubscribe", [pattern]) => Some(format!("watch {}", translate_pattern(pattern)?)),
         ("monitor", []) => Some("watch \"\" --prefix".to_owned()),
         _ => None,
     }
+}
+
+/// Returns the etcdctl arguments for the keys that match a pattern. etcd can match only a prefix.
+fn translate_pattern(pattern: &str) -> Option<String> {
+    let pattern = literal(pattern)?;
+    let prefix = pattern.trim_end_matches('*');
+    if prefix.contains(['*', '?', '[', '\\']) {
+        return None;
+    }
+    let key = match prefix {
+        "" => "\"\"".to_owned(),
+        prefix => shell_quote(prefix.as_bytes()).ok()?,
+    };
+    Some(if prefix == pattern {
+        key
+    } else {
+        key + " --prefix"
+    })
 }
 
 /// Translates a Redis server command, such as `PING` or `FLUSHALL`.
@@ -146,34 +183,83 @@ fn translate_server_command(name: &str, rest: &[&str]) -> Option<String> {
     Some(line.to_owned())
 }
 
-fn format_put_with_lease(key: &str, value: &str, seconds: &str) -> String {
-    format!("lease grant {seconds} && etcdctl put {key} {value} --lease=$LEASE")
+/// Returns the text of a typed argument, or `None` if it has an expansion or mixed quotes.
+fn literal(arg: &str) -> Option<&str> {
+    let inside = |quote: char| arg.strip_prefix(quote)?.strip_suffix(quote);
+    match inside('\'') {
+        Some(text) => Some(text).filter(|text| !text.contains('\'')),
+        None => Some(inside('"').unwrap_or(arg))
+            .filter(|text| !text.contains(['\'', '"', '\\', '$', '`'])),
+    }
 }
 
-/// Returns a one-line `txn` command that puts `key` if the comparison `compare` succeeds.
-fn format_conditional_put(compare: &str, key: &str, value: &str) -> String {
-    format!("txn <<< $'{compare}\\n\\nput {key} {value}\\n\\n'")
+/// Quotes a typed argument for a line of a transaction.
+fn txn_word(arg: &str) -> Option<String> {
+    literal(arg).map(|text| quote(text.as_bytes()))
 }
 
-fn format_put_if_absent(key: &str, value: &str) -> String {
-    format_conditional_put(&format!("create(\"{key}\") = \"0\""), key, value)
+/// Returns a one-line `txn` command that runs `requests` if `compare` holds. Only `--lease=$LEASE` is expanded.
+fn format_txn(compare: Option<String>, requests: &[String]) -> String {
+    let input = [compare.as_slice(), requests].map(|lines| {
+        lines
+            .iter()
+            .flat_map(|line| [line, "\n"])
+            .collect::<String>()
+    });
+    let input = input
+        .join("\n")
+        .replace('\\', "\\\\")
+        .replace('\'', "\\'")
+        .replace('\n', "\\n");
+    let input = input.replace(" --lease=$LEASE\\n", " --lease='$LEASE$'\\n");
+    format!("txn <<< $'{input}\\n'")
+}
+
+/// Returns a command that writes all `pairs` of names and values in one revision, as Redis does.
+fn format_puts(prefix: &str, pairs: &[&str]) -> Option<String> {
+    let (pairs @ [_, ..], []) = pairs.as_chunks::<2>() else {
+        return None;
+    };
+    let put = |[name, value]: &[&str; 2]| {
+        let key = format!("{prefix}{}", literal(name)?);
+        Some(format!(
+            "put {} {}",
+            quote(key.as_bytes()),
+            txn_word(value)?
+        ))
+    };
+    let puts: Option<Vec<String>> = pairs.iter().map(put).collect();
+    Some(format_txn(None, &puts?))
+}
+
+/// Returns the flag with which a put keeps the key's expiry. etcd rejects it for a key that does not exist.
+const fn keep_lease_flag(key: &KeyState) -> &'static str {
+    if key.lease.is_some() {
+        " --ignore-lease"
+    } else {
+        ""
+    }
 }
 
 /// Returns a compare-and-swap `txn` command that adds `delta` to a counter, unless another client
-/// has changed it. Returns `None` if the value is not an integer or would overflow.
+/// has changed it. The key keeps its expiry. Returns `None` if the value is not an integer or would overflow.
 fn format_increment_txn(
     key: &str,
     delta: i64,
     lookup: &dyn Fn(&str) -> KeyState,
 ) -> Option<String> {
-    let Some(value) = lookup(key).value else {
-        return Some(format_put_if_absent(key, &delta.to_string()));
+    let state = lookup(literal(key)?);
+    let Some(value) = &state.value else {
+        return translate_set(key, &delta.to_string(), &["nx"], lookup);
     };
-    let sum = value.parse::<i64>().ok()?.checked_add(delta)?;
-    Some(format_conditional_put(
-        &format!("value(\"{key}\") = \"{value}\""),
-        key,
-        &sum.to_string(),
+    let (key, sum) = (
+        txn_word(key)?,
+        value.parse::<i64>().ok()?.checked_add(delta)?,
+    );
+    let put = format!("put {key} \"{sum}\"{}", keep_lease_flag(&state));
+    Some(format_txn(
+        Some(format!("value({key}) = \"{value}\"")),
+        &[put],
     ))
 }
 
@@ -205,6 +291,7 @@ mod tests {
             ),
             ("keys *", "get \"\" --prefix --keys-only"),
             ("keys user:*", "get user: --prefix --keys-only"),
+            ("keys foo", "get foo --keys-only"),
             ("exists foo", "get foo --keys-only"),
             (
                 "expire foo 30",
@@ -216,13 +303,13 @@ mod tests {
             ("getset foo bar", "put foo bar --prev-kv"),
             (
                 "incr visits",
-                "txn <<< $'value(\"visits\") = \"41\"\\n\\nput visits 42\\n\\n'",
+                "txn <<< $'value(\"visits\") = \"41\"\\n\\nput \"visits\" \"42\"\\n\\n'",
             ),
             ("subscribe news", "watch news"),
             ("publish news hello", "put news hello"),
             (
                 "hset user name ann age 7",
-                "put user/name ann && etcdctl put user/age 7",
+                r#"txn <<< $'\nput "user/name" "ann"\nput "user/age" "7"\n\n'"#,
             ),
             ("hgetall user", "get user/ --prefix"),
         ] {
@@ -237,6 +324,12 @@ mod tests {
             "",
             "put a 1",
             "set a | b",
+            "keys user:*:name",
+            "scan 0 match user:*",
+            "psubscribe a*b",
+            "expire a 10 nx",
+            "mset a 1 b",
+            "set a 1 exat 1700000000",
         ] {
             assert_eq!(redis_to_etcdctl(line, &lookup), None, "{line}");
         }

@@ -81,6 +81,19 @@ impl Input {
         )
     }
 
+    /// Returns whether the input stops a running command.
+    pub const fn is_stop(&self) -> bool {
+        matches!(
+            self,
+            Self::Interrupt { .. } | Self::Signal { .. } | Self::CloseShell { .. }
+        )
+    }
+
+    /// Returns whether *Undo* takes this input back as a step of its own.
+    pub const fn is_undo_step(&self) -> bool {
+        self.is_command() || self.is_stop()
+    }
+
     /// Returns the existing shell that receives the input, if there is one.
     pub(crate) fn target_shell(&self) -> Option<&str> {
         match self {

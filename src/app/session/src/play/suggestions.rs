@@ -7,7 +7,6 @@ use super::expectations::was_printed;
 use crate::{
     Session,
     analysis::{self, newest_state},
-    commands::{KeyState, redis_to_etcdctl, strip_prompt},
     scene::Scene,
     terminal::shell::Shell,
     view::{LineKind, ShellKind, ShellState},
@@ -57,11 +56,6 @@ sentences! {
          directory. Restoring a multi-member cluster requires more flags.",
         "把快照恢复到新的数据目录。然后把 etcd.yaml 中的 hostPath 指向该目录。\
          恢复多成员集群需要更多参数。";
-    /// Explains that the suggested command is the etcd equivalent of the Redis command that the
-    /// user typed. The value is that Redis command.
-    Redis(redis: String)
-        "is the etcd equivalent of the Redis command {redis}. Press → to insert it.",
-        "相当于 Redis 的 {redis}。按 → 填入命令行。";
 }
 
 /// A command that is suggested for the user to try next.
@@ -133,15 +127,6 @@ impl Session {
             line: self.with_reachable_endpoint(shell, line),
             beside: None,
         };
-        if let Some((reason, line)) = self.redis_suggestion(shell) {
-            // The user reads this command before running it, so don't lengthen it with
-            // `--endpoints`.
-            return Some(SuggestedCommand {
-                reason,
-                line,
-                beside: None,
-            });
-        }
         let scene = &self.scene;
         if self.is_guided() {
             return None;
@@ -206,33 +191,6 @@ impl Session {
         others
             .find(is_idle)
             .map_or_else(|| self.free_shell_name(), |shell| shell.name.clone())
-    }
-
-    /// Suggests the etcdctl equivalent of the shell's last command, if that was a Redis command and
-    /// the simulation has no Redis server.
-    fn redis_suggestion(&self, shell: &str) -> Option<(Reason, String)> {
-        let has_no_redis = !self.scene.world().has_redis();
-        let shell = self.scene.shell(shell).filter(|_| has_no_redis)?;
-        let mut lines = shell.transcript.lines_from(0).rev();
-        let last = lines.find(|line| line.kind == LineKind::Command)?;
-        let typed = strip_prompt(&last.text);
-        Some((
-            Reason::Redis(typed.to_owned()),
-            self.translate_redis_command(typed)?,
-        ))
-    }
-
-    /// Translates a Redis command line into etcdctl, using the current contents of the store.
-    /// Returns `None` if there is no translation.
-    pub fn translate_redis_command(&self, line: &str) -> Option<String> {
-        let lookup = |key: &str| {
-            let pair = newest_state(&self.scene).and_then(|state| state.store.get(key.as_bytes()));
-            pair.map_or_else(KeyState::default, |pair| KeyState {
-                value: String::from_utf8(pair.value.to_vec()).ok(),
-                lease: (pair.lease != 0).then(|| LeaseId(pair.lease).to_string()),
-            })
-        };
-        redis_to_etcdctl(line, &lookup)
     }
 }
 

@@ -1,30 +1,44 @@
-//! Undoes one command or clicked fault at a time.
+//! Undoes one command, clicked fault or stop at a time.
 
 use crate::{Input, Position, Seek, Session, view::ShellState};
 
-/// Returns the position before the input at `at`, and before those that only prepared a shell for it.
-pub(super) fn before_preparations(session: &Session, mut at: Position) -> Position {
+/// Returns the position before the input at `at`, and before those of the same moment that `is_skipped`.
+fn before_inputs(session: &Session, mut at: Position, is_skipped: fn(&Input) -> bool) -> Position {
     let branch = &session.branches[session.current_branch];
     while let Some(entry) = at
         .inputs
         .checked_sub(1)
         .and_then(|index| branch.input_at(index))
         && entry.stamp == at.stamp
-        && matches!(
-            entry.input,
-            Input::OpenShell { .. }
-                | Input::CopyShell { .. }
-                | Input::Endpoint { .. }
-                | Input::Interrupt { .. }
-        )
+        && is_skipped(&entry.input)
     {
         at.inputs -= 1;
     }
     at
 }
 
-/// Returns the position before the last command or fault. The lines of a here-document are one command.
+const fn sets_up_shell(input: &Input) -> bool {
+    matches!(
+        input,
+        Input::OpenShell { .. } | Input::CopyShell { .. } | Input::Endpoint { .. }
+    )
+}
+
+/// Returns the position before the input at `at`, and before those that only prepared a shell for it. A
+/// lesson or demonstration also interrupts a shell to make room for a command.
+pub(super) fn before_preparations(session: &Session, at: Position) -> Position {
+    before_inputs(session, at, |input| {
+        sets_up_shell(input) || matches!(input, Input::Interrupt { .. })
+    })
+}
+
+/// Returns the position before the last command, fault or stop, and before its preparations.
 pub fn undo_position(session: &Session) -> Option<Position> {
+    last_step(session).map(|at| before_preparations(session, at))
+}
+
+/// Returns the position before the last command, fault or stop. The lines of a here-document are one command.
+fn last_step(session: &Session) -> Option<Position> {
     let (branch, mut copy) = (&session.branches[session.current_branch], session.clone());
     (branch.discarded_inputs..session.position().inputs)
         .rev()
@@ -39,21 +53,22 @@ pub fn undo_position(session: &Session) -> Option<Position> {
                     copy.seek(Seek::At(at)).is_ok()
                         && copy.shell_state(shell) != Some(ShellState::Reading)
                 }
-                other => other.is_command(),
+                other => other.is_undo_step(),
             };
-            is_start.then(|| before_preparations(session, at))
+            is_start.then_some(at)
         })
 }
 
-/// Whether the playhead is in the present, and a command or a fault precedes it.
+/// Whether the playhead is in the present, and there is a step to undo.
 pub fn can_undo(session: &Session) -> bool {
-    !session.is_in_past() && session.inputs().rev().any(Input::is_command)
+    !session.is_in_past() && session.inputs().rev().any(Input::is_undo_step)
 }
 
-/// Returns to the moment before the last command or fault, and removes everything after it from the
+/// Returns to the moment before the last command, fault or stop, and removes everything after it from the
 /// branch. Returns `false` if there is nothing to undo.
 pub fn undo(session: &mut Session) -> bool {
-    let position = can_undo(session).then(|| undo_position(session)).flatten();
+    let step = can_undo(session).then(|| last_step(session)).flatten();
+    let position = step.map(|at| before_inputs(session, at, sets_up_shell));
     position.map(|at| session.undo_to(at)).is_some()
 }
 
@@ -69,7 +84,7 @@ pub fn redo(session: &mut Session) -> bool {
 
 /// Returns the text of the command that [`redo`] would put back, if it was typed.
 pub fn undone_command(session: &Session) -> Option<String> {
-    match session.undone_inputs().find(|input| input.is_command())? {
+    match session.undone_inputs().find(|input| input.is_undo_step())? {
         Input::Submit { line, .. } => Some(line.clone()),
         _ => None,
     }
@@ -77,7 +92,7 @@ pub fn undone_command(session: &Session) -> Option<String> {
 
 /// Whether [`redo`] would put back more than one line or fault.
 pub fn undid_several_commands(session: &Session) -> bool {
-    let mut commands = session.undone_inputs().filter(|input| input.is_command());
+    let mut commands = session.undone_inputs().filter(|input| input.is_undo_step());
     commands.nth(1).is_some()
 }
 
@@ -88,7 +103,11 @@ pub fn position_before_entry(session: &Session, id: u64) -> Option<Position> {
     let stamp = session.branches[session.current_branch]
         .input_at(inputs)?
         .stamp;
-    Some(before_preparations(session, Position { stamp, inputs }))
+    Some(before_inputs(
+        session,
+        Position { stamp, inputs },
+        sets_up_shell,
+    ))
 }
 
 /// Undoes the command of a console entry and everything after it. Returns `false` if

@@ -40,7 +40,7 @@ pub(crate) struct WatchRecord {
     /// The first revision that a running watch has yet to receive. `None` if it has ended, or if it
     /// will start with whatever revision follows its first connection.
     pub(crate) awaited: Option<u64>,
-    run: u64,
+    pub(crate) run: u64,
     stream: StreamKey,
     /// Whether the record outlives its watch. A lock's watch of one key ends because it is done.
     is_kept: bool,
@@ -74,6 +74,12 @@ impl WatchRecord {
             }
             None => EventDelivery::Missed,
         }
+    }
+
+    /// Returns the revision from which a new watch misses no event and repeats none. It can be far behind
+    /// the store, if the client's member was cut off.
+    pub(crate) fn resume_revision(&self) -> Option<u64> {
+        Some(self.connections.last()?.next.max(self.start))
     }
 
     /// Whether the client has reconnected before its first event. It then resumes at the revision in

@@ -58,6 +58,8 @@ pub struct WatchLane {
     pub is_stalled: bool,
     /// The last revision that the client received, if a fault keeps later events from it.
     pub stuck_at: Option<u64>,
+    /// The revision from which a new watch misses no event, or `None` if this one never connected.
+    pub resume_revision: Option<u64>,
     /// Whether the client reconnected before its first event, and so got the revision before its start.
     pub has_resumed_at_its_start: bool,
 }

@@ -199,6 +199,15 @@ sentences! {
         "The history before revision {oldest} has been compacted. The oldest revision you can read \
          is {oldest}.",
         "revision {oldest} 之前的历史已被压缩，现在最早能读到 {oldest}。";
+    /// A watch was canceled because the events from its start revision were compacted.
+    WatchCompacted(oldest: u64)
+        "The changes before revision {oldest} have been compacted, so no watch can report them. Read \
+         the keys again, and replace your copy with the result. Then watch from the revision after \
+         that read.",
+        "revision {oldest} 之前的修改已被压缩，任何监听都收不到了。请重新读取这些 key，用结果整体替换\
+         本地副本，再从这次读取的下一个 revision 开始监听。";
+    /// A Redis command was typed. The suggested command has the same effect.
+    Redis "In etcd, you can use this command instead.", "在 etcd 中可以改用这条命令。";
     Future(newest: u64)
         "The newest revision is {newest}.",
         "目前最新的 revision 是 {newest}。";
@@ -229,8 +238,9 @@ sentences! {
         "This command takes a member ID, not a name such as `{name}`.",
         "这里要用成员的 ID，不是名字 `{name}`。";
     DeadFirst(name: String)
-        "`{name}` is down but still counts toward quorum. Remove it before you add a new member.",
-        "`{name}` 已停止，但仍计入多数派。请先移除它，再添加新成员。";
+        "`{name}` is down but still counts toward quorum. Restart it, or remove it if it is gone for \
+         good, before you add a new member.",
+        "`{name}` 已停止，但仍计入多数派。请先重启它（如果无法恢复，就移除它），再添加新成员。";
     /// Adding a member that is not running yet caused the cluster to lose its quorum. `needed` is
     /// the quorum size.
     Unstarted(name: String, needed: usize, up: usize)

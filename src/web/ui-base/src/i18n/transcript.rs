@@ -74,54 +74,25 @@ impl Language {
         hint.or_else(|| (self == Self::Zh).then(|| self.localize(diagnostic)))
     }
 
-    /// Returns a hint for a Redis command, or for an etcdctl command that is not lowercase.
+    /// Names the mistake in a Redis command, or in an etcdctl command that is not lowercase. A hint
+    /// translates the Redis command, because `DEL a b` is not the same as `del a b`.
     fn redis_or_case_hint(self, line: &str) -> Option<String> {
         let name = line.split_whitespace().next()?;
-        let lowercase = name.to_ascii_lowercase();
-        if name != lowercase && command_names().any(|command| command == lowercase) {
-            let lowercase = line.trim().replacen(name, &lowercase, 1);
+        if is_translatable_redis_command(line) {
             return Some(match self {
-                Self::En => format!("etcdctl commands are lowercase. Try: {lowercase}"),
-                Self::Zh => format!("etcdctl 命令须用小写。试试：{lowercase}"),
+                Self::En => format!("{name} is a Redis command, not an etcd command"),
+                Self::Zh => format!("{name} 是 Redis 命令，不是 etcd 命令"),
             });
         }
-        is_translatable_redis_command(line).then(|| {
-            match (self, etcdctl_args_for_redis_command(line)) {
-                (Self::En, None) => format!("{name} is a Redis command, not an etcd command"),
-                (Self::Zh, None) => format!("{name} 是 Redis 命令，不是 etcd 命令"),
-                (Self::En, Some(equivalent)) => {
-                    format!(
-                        "{name} is a Redis command, not an etcd command. Try: etcdctl {equivalent}"
-                    )
-                }
-                (Self::Zh, Some(equivalent)) => {
-                    format!("{name} 是 Redis 命令，不是 etcd 命令。试试：etcdctl {equivalent}")
-                }
+        let lowercase = name.to_ascii_lowercase();
+        (name != lowercase && command_names().any(|command| command == lowercase)).then(|| {
+            let lowercase = line.trim().replacen(name, &lowercase, 1);
+            match self {
+                Self::En => format!("etcdctl commands are lowercase. Try: {lowercase}"),
+                Self::Zh => format!("etcdctl 命令须用小写。试试：{lowercase}"),
             }
         })
     }
-}
-
-/// Returns the closest etcdctl arguments for a common Redis command, or `None` if there is no
-/// equivalent.
-fn etcdctl_args_for_redis_command(line: &str) -> Option<String> {
-    let args: Vec<&str> = line.split_whitespace().collect();
-    Some(
-        match (args.first()?.to_ascii_lowercase().as_str(), &args[1..]) {
-            ("set", [key, value]) => format!("put {key} {value}"),
-            ("set" | "mset" | "hset", _) => "put KEY VALUE".to_owned(),
-            ("keys" | "scan", _) => "get '' --prefix --keys-only".to_owned(),
-            ("expire", [key, seconds]) => {
-                format!("lease grant {seconds} && etcdctl put {key} --ignore-value --lease=$LEASE")
-            }
-            ("setex", [key, seconds, value]) => {
-                format!("lease grant {seconds} && etcdctl put {key} {value} --lease=$LEASE")
-            }
-            ("expire" | "setex", _) => "lease grant SECONDS".to_owned(),
-            ("subscribe" | "psubscribe", _) => "watch KEY".to_owned(),
-            _ => return None,
-        },
-    )
 }
 
 #[cfg(test)]
@@ -241,13 +212,13 @@ mod tests {
         let redis = Language::En.localize_diagnostic(&unknown_program_error("set"), "set foo bar");
         assert_eq!(
             redis.as_deref(),
-            Some("set is a Redis command, not an etcd command. Try: etcdctl put foo bar")
+            Some("set is a Redis command, not an etcd command")
         );
         let uppercase_hint =
-            Language::En.localize_diagnostic(&unknown_program_error("GET"), "GET a");
+            Language::En.localize_diagnostic(&unknown_program_error("PUT"), "PUT a 1");
         assert_eq!(
             uppercase_hint.as_deref(),
-            Some("etcdctl commands are lowercase. Try: get a")
+            Some("etcdctl commands are lowercase. Try: put a 1")
         );
         assert_eq!(
             Language::En.localize_diagnostic(&unknown_program_error("pit"), "pit a 1"),

@@ -21,8 +21,8 @@ texts! {
 
     /// Explains a write that waits on a cut link. Takes the command.
     stalled: fn(&str) -> String =
-        |asked| format!("`{}` is stalled on a cut link, and can still be committed once that is healed.", short_command_label(asked)),
-        |asked| format!("`{}` 滞留在被切断的链路上，链路恢复后仍可能被提交。", short_command_label(asked));
+        |asked| format!("`{}` is stalled on a faulty link, and can still be committed if that recovers in time.", short_command_label(asked)),
+        |asked| format!("`{}` 滞留在有故障的链路上，如果链路及时恢复，仍可能被提交。", short_command_label(asked));
 
     /// Names the member at which a command with several endpoints failed.
     sent_to: fn(&str) -> String =

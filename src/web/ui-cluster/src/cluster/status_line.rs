@@ -83,6 +83,14 @@ pub fn status_line(
     if cluster.leader.is_none() && health.quorum {
         return ("election", 0, strings.no_leader.to_owned());
     }
+    // The count is the leader's, and the other members may well reach each other.
+    if let Some(leader) = health.leader.filter(|_| !health.quorum) {
+        return (
+            "pending",
+            reachable,
+            (strings.leader_cut_off)(cluster.member_name(leader)),
+        );
+    }
     let kind = if health.quorum { "idle" } else { "pending" };
     (
         kind,

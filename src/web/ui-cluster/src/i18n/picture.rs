@@ -48,6 +48,9 @@ ui_base::texts! {
         |member, key| format!("{member} 已应用的值，也就是 get {key} --consistency=s 在这里的结果");
     cut_link: &'static str = "Cut this link", "切断这条链路";
     repair_link: &'static str = "Heal this link", "恢复这条链路";
+    leader_cut_off: fn(&str) -> String =
+        |leader| format!("{leader} leads, but reaches no majority"),
+        |leader| format!("Leader {leader} 连不上多数成员");
     /// The connectivity status. Takes the number of voters that can reach each other, the total
     /// number of voters and the quorum size.
     connected: fn(usize, usize, usize) -> String =

@@ -115,8 +115,8 @@ ui_base::texts! {
     shared: fn(usize) -> String = |moves| format!("Someone solved this. Moves: {moves}. Can you?"), |moves| format!("有人用 {moves} 步过了这一关，你呢？");
     /// Takes the order of the members.
     wait_rule: fn(&str) -> String =
-        |order| format!("Elections happen only in a wait, in the order {order}."),
-        |order| format!("只有等待才会触发选举。拉票顺序：{order}。");
+        |order| format!("Here, timers are not random. Members campaign only in a wait, in the order {order}."),
+        |order| format!("这里的计时器不随机，只有等待才会触发选举。拉票顺序：{order}。");
     /// Who broke a patch: the learner's first attack, a stored one, or the learner by hand.
     broken: [&'static str; 3] = ["Your attack still works", "Our attack broke it", "You broke the patch!"], ["你的攻击依然有效", "预设攻击攻破了它", "你攻破了这个补丁！"];
     edits: [&'static str; 3] = ["Change", "Insert a move before", "Remove"], ["修改", "在前面插入一步", "删除"];

@@ -111,7 +111,7 @@ impl Host {
         else {
             return false;
         };
-        !self.read(|session| session.inputs().rev().take(own).any(Input::is_command))
+        !self.read(|session| session.inputs().rev().take(own).any(Input::is_undo_step))
     }
 
     /// Returns to the cluster before this one, or to an empty one.

@@ -18,7 +18,7 @@ impl Host {
             && (self.read(play::can_redo) || self.undone_start().is_some())
     }
 
-    /// Takes back the last command or fault, or else the switch to this cluster. Returns whether there was one.
+    /// Takes back the last command, fault or stop, or else the switch to this cluster. Returns whether there was one.
     pub fn undo(&self) -> bool {
         if self.can_undo() && self.has_just_started_over() {
             self.undo_start();

@@ -16,7 +16,6 @@ ui_base::texts! {
     all_members: &'static str = "reconnect if a member is killed", "成员宕机时自动改连";
     unchanged: &'static str = "unchanged", "没被改过";
     missing: &'static str = "does not exist", "不存在";
-    instead_of_redis: &'static str = "instead of the Redis command", "代替刚才的 Redis 命令";
 
     punctuation: &'static str =
         "This needs ASCII punctuation, not full-width or curly.",

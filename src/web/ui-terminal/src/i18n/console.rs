@@ -21,6 +21,7 @@ ui_base::texts! {
         |lines, times| if lines == 1 { format!("×{times}") } else { format!("以上 {lines} 行重复 {times} 次") };
     show_repeats: &'static str = "Show every line", "逐行显示";
     fold: &'static str = "Show less", "收起";
+    killed: fn(&str) -> String = |job| format!("Killed: {job}"), |job| format!("已强制结束{job}");
     stopped: fn(&str) -> String = |job| format!("Stopped: {job}"), |job| format!("已停止{job}");
     /// Takes the descriptions of the false comparisons.
     else_branch: fn(&str) -> String =

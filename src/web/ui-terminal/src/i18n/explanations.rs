@@ -133,8 +133,8 @@ sentences! { StepMark<'_>:
 pub struct FateNote(pub Fate);
 
 sentences! { FateNote:
-    Self(Fate::Stalled) => "Stalled: the message waits on a cut link, and can still arrive once that is healed.", "滞留：链路断开，消息还在排队，恢复后仍可能到达。";
-    Self(Fate::Late) => "Delayed: the message waited on a cut link, and arrived once that was healed.", "延迟：链路断开期间消息在排队，恢复后才到达。";
+    Self(Fate::Stalled) => "Stalled: the message waits on a cut or lossy link, and can still arrive.", "滞留：链路断开或丢包，消息还在排队，之后仍可能到达。";
+    Self(Fate::Late) => "Delayed: the message waited on a cut or lossy link, and then arrived.", "延迟：链路断开或丢包期间消息在排队，之后才到达。";
     Self(Fate::Outdated) => "Too late: when the message arrived, its receiver was already in a newer term.", "太晚：消息到达时，接收方已经进入了更新的任期。";
     Self(Fate::Pending) => "Not read: the message was still on its way, or its receiver was frozen.", "未读到：消息还在路上，或者接收方被冻结了。";
     Self(_) => "";

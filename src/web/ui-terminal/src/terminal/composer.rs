@@ -109,13 +109,11 @@ impl PromptEvents {
             let program = if verb == "sim" { "" } else { "etcdctl " };
             self.render_insertion(verb, note, (format!("{program}{verb} "), String::new()))
         };
-        let translation = self.props.instead_of_redis.as_ref();
         let recall = self.on_choice(|events| _ = events.recall_history(PromptMemory::recall_older));
         html! {
             <>
                 <button type="button" class="chip composer__previous" aria-label={strings.previous} onclick={recall}
                     disabled={self.props.memory.borrow().history.end_number() == 0}>{ "↑" }</button>
-                { translation.map(|line| self.render_insertion(line, strings.instead_of_redis, (line.clone(), String::new()))) }
                 { for VERBS.into_iter().zip(strings.verbs).map(verb) }
                 { self.props.last_choice.clone() }
             </>

@@ -59,8 +59,6 @@ pub(super) struct Props {
     pub offers_verbs: bool,
     /// Follows the verbs below an empty prompt.
     pub last_choice: Html,
-    /// The etcdctl command that does what the user's last Redis command would.
-    pub instead_of_redis: Option<String>,
     /// The name of the client that types, if there are several.
     pub client: Option<AttrValue>,
     /// The control that shows and chooses the members to use.

@@ -1,11 +1,9 @@
 //! Translates a session's journal into lesson commands.
 
+use super::waits::Wait;
 use crate::{ALL_MEMBERS, FIRST_SHELL, Input, Session, commands::format_fault, time::LeaseEvent};
 use lesson::{LEASE, LessonLine};
 use units::Micros;
-
-/// A lesson's command may run for a minute at most.
-const MAX_SLEEP_SECONDS: u64 = 50;
 
 pub(super) enum RecordedInput {
     Command(LessonLine),
@@ -13,6 +11,7 @@ pub(super) enum RecordedInput {
     Unsupported(String),
     /// The member that led at this point. On the lesson's cluster, another one may have won.
     Leader(String),
+    Wait(Wait),
 }
 
 fn command(shell: &str, text: String) -> RecordedInput {
@@ -23,19 +22,20 @@ fn command(shell: &str, text: String) -> RecordedInput {
     })
 }
 
-/// Returns the session's inputs up to the playhead. A lesson's clock stops between commands, so a
-/// `sleep` is added where the user waited for an election or for a lease to expire.
+/// Returns the session's inputs up to the playhead. Each is followed by the wait until the next one.
 pub(super) fn recorded_inputs(session: &Session) -> Vec<RecordedInput> {
     let branch = &session.branches[session.current_branch];
     let indexes = branch.discarded_inputs..session.position().inputs;
     let entries: Vec<_> = indexes.filter_map(|index| branch.input_at(index)).collect();
     let (mut inputs, mut endpoints) = (Vec::new(), Vec::<(&str, &str)>::new());
     let mut used_shells: Vec<&str> = Vec::new();
-    let all_members = endpoints_for_all_members(session);
     for (index, entry) in entries.iter().enumerate() {
-        if inputs.len() > super::MAX_INPUTS {
+        if index == super::MAX_INPUTS {
+            let rest = format!("everything after the first {index} inputs");
+            inputs.push(RecordedInput::Unsupported(rest));
             break;
         }
+        let all_members = endpoints_for_all_members(session, branch.discarded_inputs + index);
         let time = entry.stamp.time;
         let mut typed = |shell: &str, text: &str| {
             let mut text = with_lease_placeholder(session, text.trim(), time);
@@ -94,28 +94,42 @@ pub(super) fn recorded_inputs(session: &Session) -> Vec<RecordedInput> {
                 "an input that is not a shell command".to_owned(),
             )),
         }
-        let until = entries
-            .get(index + 1)
-            .map_or(session.now(), |next| next.stamp.time);
-        let mut seconds = seconds_until_last_event(session, time, until);
-        while seconds > 0 && inputs.len() <= super::MAX_INPUTS {
-            let sleep = seconds.min(MAX_SLEEP_SECONDS);
-            inputs.push(command(FIRST_SHELL, format!("sleep {sleep}")));
-            seconds -= sleep;
-        }
+        let next = entries.get(index + 1).map(|next| next.stamp.time);
+        let until = next.unwrap_or(session.now());
+        inputs.push(RecordedInput::Wait(Wait::new(session, time, next)));
         inputs.extend(last_leader_elected(session, time, until).map(RecordedInput::Leader));
     }
     inputs
 }
 
-/// Returns the `--endpoints` of a shell that uses all members. Without a fault, a lesson's default
-/// member gives the same results, and its commands are easier to read.
-fn endpoints_for_all_members(session: &Session) -> Option<String> {
+/// Returns the `--endpoints` for the input at `index`, if its shell uses all members. A command that ended before
+/// the first fault needs none, because a lesson's default member gives the same result.
+fn endpoints_for_all_members(session: &Session, index: usize) -> Option<String> {
     let faults = &session.branches[session.current_branch].chronicle.faults;
-    let has_fault = faults
+    let fault = faults
         .get(0)
-        .is_some_and(|fault| fault.at <= session.position());
-    has_fault.then(|| session.scene.voter_endpoints())
+        .filter(|fault| fault.at <= session.position())?;
+    let record = session
+        .scene
+        .command_records
+        .iter()
+        .find(|record| record.submission.input == index);
+    let line = record.and_then(|record| {
+        session
+            .scene
+            .shell(&record.shell)?
+            .transcript
+            .lines_from(record.line)
+            .next()
+    });
+    let end = line.and_then(|line| {
+        line.did
+            .as_ref()
+            .filter(|did| did.exit.is_some())
+            .and_then(|did| Some(line.time + did.took?))
+    });
+    end.is_none_or(|end| end > fault.at.stamp.time)
+        .then(|| session.scene.voter_endpoints())
 }
 
 /// Returns the member that led at the session's first input.
@@ -132,37 +146,6 @@ fn last_leader_elected(session: &Session, from: Micros, until: Micros) -> Option
         change.leader_term_and_index.is_some() && from < time && time <= until
     });
     last.map(|change| change.name.to_string())
-}
-
-/// Returns how long to wait from `from` for the elections and lease expiries that happened before
-/// `until`, or 0 if there were none. The margin allows for the lesson's cluster being slower.
-fn seconds_until_last_event(session: &Session, from: Micros, until: Micros) -> u64 {
-    let chronicle = &session.branches[session.current_branch].chronicle;
-    let elections = chronicle
-        .elections
-        .iter()
-        .filter(|change| change.leader_term_and_index.is_some());
-    let is_in_range = |time: &Micros| from < *time && *time <= until;
-    let elected = elections
-        .map(|change| change.at.stamp.time)
-        .filter(is_in_range);
-    let waits_for_election = elected.map(|time| time.since(from).as_secs() + 3);
-    // Count from the grant, because the lesson skips the time that the user spent typing since then.
-    let expiries = chronicle
-        .leases
-        .iter()
-        .filter(|event| event.what == LeaseEvent::Expired && is_in_range(&event.at.stamp.time));
-    let waits_for_expiry = expiries.filter_map(|expiry| {
-        let grant = chronicle
-            .leases
-            .iter()
-            .find(|event| event.lease == expiry.lease)?;
-        Some(expiry.at.stamp.time.since(grant.at.stamp.time).as_secs() + 2)
-    });
-    waits_for_election
-        .chain(waits_for_expiry)
-        .max()
-        .unwrap_or(0)
 }
 
 /// Replaces the ID of the lease granted last before `time` with `$LEASE`, because the lesson's

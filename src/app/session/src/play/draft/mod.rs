@@ -5,6 +5,7 @@
 
 mod commands;
 mod effects;
+mod waits;
 
 use super::preview::TranscriptMarks;
 use crate::{
@@ -15,9 +16,13 @@ use commands::{RecordedInput, first_leader, recorded_inputs};
 use lesson::{Expect, Lesson, LessonLine, Step, stored::FORMAT_LINE};
 use sim::Config;
 use units::Micros;
+use waits::Pacer;
 
 /// The number of a session's inputs that a draft includes.
 const MAX_INPUTS: usize = 200;
+
+/// The number of `sleep` commands that one wait can become, which is more than an hour.
+const MAX_SLEEPS: usize = 80;
 
 /// A command counts as reading until it exits, so it gets this long to finish after each line.
 const TIME_PER_TYPED_LINE: Micros = Micros::from_secs(1);
@@ -120,16 +125,22 @@ impl Session {
             lesson.prelude.push(elect);
             rehearsal = open(&lesson)?;
         }
-        let mut inputs = recorded_inputs(self);
-        if inputs.len() > MAX_INPUTS {
-            let rest = format!("everything after the first {MAX_INPUTS} commands");
-            inputs.splice(MAX_INPUTS.., [RecordedInput::Unsupported(rest)]);
-        }
-        let mut inputs = inputs.into_iter().peekable();
+        let mut inputs = recorded_inputs(self).into_iter();
+        let mut pacer = Pacer::new(&rehearsal.0[0]);
         let mut commands = Vec::new();
         while let Some(input) = inputs.next() {
             commands.push(match input {
                 RecordedInput::Unsupported(what) => left_out(&what, in_chinese),
+                RecordedInput::Wait(wait) => {
+                    for text in pacer.sleeps(&rehearsal.0[0], wait).take(MAX_SLEEPS) {
+                        let sleep = LessonLine {
+                            text,
+                            ..LessonLine::default()
+                        };
+                        commands.extend(rehearse(&mut rehearsal, sleep, &mut || None));
+                    }
+                    continue;
+                }
                 RecordedInput::Leader(member) => {
                     let Some(elect) = rehearsal.command_to_elect(&member) else {
                         continue;
@@ -138,10 +149,11 @@ impl Session {
                         .unwrap_or_else(|what| left_out(&what, in_chinese))
                 }
                 RecordedInput::Command(line) => {
-                    let mut next_line = || match inputs.next()? {
-                        RecordedInput::Command(line) => Some(line.text),
-                        RecordedInput::Unsupported(_) | RecordedInput::Leader(_) => None,
-                    };
+                    let mut next_line =
+                        || match inputs.find(|input| !matches!(input, RecordedInput::Wait(_)))? {
+                            RecordedInput::Command(line) => Some(line.text),
+                            _ => None,
+                        };
                     rehearse(&mut rehearsal, line, &mut next_line)
                         .unwrap_or_else(|what| left_out(&what, in_chinese))
                 }

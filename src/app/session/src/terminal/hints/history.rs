@@ -4,7 +4,7 @@
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use bytes::Bytes;
 
-use super::invocation::{Invocation, make_hint};
+use super::invocation::{Invocation, insert_flag, make_hint};
 use crate::view::{Hint, HintKind};
 use etcd::api::{Error, KeyValue, RangeRequest, Request, Response, SortOrder, SortTarget};
 
@@ -38,13 +38,41 @@ pub(super) fn command_at_revision(invocation: &Invocation<'_>, revision: i64) ->
 
 fn compacted_hint(invocation: &Invocation<'_>) -> Option<Hint> {
     let oldest = invocation.state.store.compacted();
-    if !matches!(invocation.subcommand_path(), "get" | "watch") {
+    let revision = u64::try_from(oldest).ok()?;
+    match invocation.subcommand_path() {
+        "get" => make_hint(
+            HintKind::Compacted(revision),
+            command_at_revision(invocation, oldest),
+        ),
+        "watch" => make_hint(
+            HintKind::WatchCompacted(revision),
+            read_then_watch_command(invocation),
+        ),
+        _ => None,
+    }
+}
+
+/// Returns a command that reads a watch's keys at the newest revision, and watches from the next one. A
+/// watch from the oldest revision would miss the compacted changes, including deletions.
+fn read_then_watch_command(invocation: &Invocation<'_>) -> Option<String> {
+    if invocation.args().is_empty() || invocation.argv.iter().any(|arg| arg == b"--") {
         return None;
     }
-    make_hint(
-        HintKind::Compacted(u64::try_from(oldest).ok()?),
-        command_at_revision(invocation, oldest),
-    )
+    let mut watch = invocation.argv.to_vec();
+    if let Some(index) = watch.iter().position(|arg| arg.starts_with(b"--rev")) {
+        watch.drain(index..=index + usize::from(watch[index] == b"--rev"));
+    }
+    let mut get = watch.clone();
+    get.retain(|arg| !arg.starts_with(b"--prev-kv") && !arg.starts_with(b"--progress-notify"));
+    *get.iter_mut().find(|arg| *arg == b"watch")? = b"get".to_vec();
+    let at =
+        |argv, revision| invocation.format_line(&insert_flag(argv, &format!("--rev={revision}")));
+    let newest = invocation.state.store.revision();
+    Some(format!(
+        "{} && {}",
+        at(get, newest)?,
+        at(watch, newest + 1)?
+    ))
 }
 
 fn future_revision_hint(invocation: &Invocation<'_>) -> Option<Hint> {
@@ -120,12 +148,9 @@ fn hint_for_limit_applied_before_sort(invocation: &Invocation<'_>) -> Option<Hin
     if sorted(SortOrder::None)? == sorted(SortOrder::Ascend)? {
         return None;
     }
-    // A user who sorts by revision or version usually wants the newest keys.
-    let sorts_by_value = range_request.sort_target() == SortTarget::Value;
-    let order = if sorts_by_value { "ASCEND" } else { "DESCEND" };
     make_hint(
         HintKind::LimitFirst,
-        invocation.line_with_flag(&format!("--order={order}")),
+        invocation.line_with_flag("--order=ASCEND"),
     )
 }
 

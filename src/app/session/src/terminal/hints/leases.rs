@@ -7,7 +7,7 @@ use crate::{
     view::{Hint, HintKind, LeaseLabelHint},
 };
 use etcd::api::Error;
-use units::{LeaseId, Micros};
+use units::LeaseId;
 
 /// The TTL of a suggested lease, long enough to observe before it expires.
 const SUGGESTED_TTL_SECONDS: u64 = 60;
@@ -232,8 +232,13 @@ fn lease_not_found_hint(invocation: &Invocation<'_>, index: usize, typed: &str) 
             command_with_new_lease(invocation, index, seconds),
         );
     }
-    let line = match (attaches_key, invocation.session.last_lease(Micros::ZERO)) {
-        (true, Some(live)) => command_with_lease_id(invocation, index, &live.to_string()),
+    // Another client's lease would take the key with it when that client ends.
+    let own = invocation.shell.variable(LEASE).filter(|id| {
+        i64::from_str_radix(id, 16)
+            .is_ok_and(|id| invocation.state.lessor.get(LeaseId(id)).is_some())
+    });
+    let line = match (attaches_key, own) {
+        (true, Some(own)) => command_with_lease_id(invocation, index, own),
         (true, None) => command_with_new_lease(invocation, index, SUGGESTED_TTL_SECONDS),
         (false, _) => format_command(&[b"etcdctl".to_vec(), b"lease".to_vec(), b"list".to_vec()]),
     };

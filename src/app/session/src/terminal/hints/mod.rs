@@ -13,6 +13,7 @@ mod leases;
 mod legacy_syntax;
 mod members;
 mod ranges;
+mod redis;
 mod tls;
 mod txn;
 mod typos;
@@ -80,6 +81,12 @@ impl Session {
     /// The hint's `HintKind` implements `Display` with the English text.
     pub fn hint(&self, shell: &str, line: u64) -> Option<Hint> {
         let scene = &self.scene;
+        if let Some(hint) = scene
+            .shell(shell)
+            .and_then(|shell| redis::hint(self, shell, line))
+        {
+            return Some(hint);
+        }
         let run = scene.run_started_by(shell, line)?;
         // Timeouts are explained elsewhere, unless no member is reachable at the endpoint.
         let timed_out = scene.timed_out.contains_key(&run);

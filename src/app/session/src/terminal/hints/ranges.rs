@@ -126,7 +126,10 @@ fn reversed_range_hint(invocation: &Invocation<'_>, result: &RangeResult<'_>) ->
         argv.swap(one, other);
         argv
     };
-    let has_keys = key == end || invocation.count_keys(end, key, result.revision)? > 0;
+    // `del b a` may have meant two keys, so never suggest deleting everything between them.
+    let has_keys = key == end
+        || invocation.subcommand_path() == "get"
+            && invocation.count_keys(end, key, result.revision)? > 0;
     let why = HintKind::Backwards(display_bytes(key), display_bytes(end));
     make_hint(why, invocation.format_line(&argv).filter(|_| has_keys))
 }
@@ -142,7 +145,10 @@ fn key_is_prefix_hint(invocation: &Invocation<'_>, result: &RangeResult<'_>) -> 
     }
     let count = invocation.count_keys(&prefix, &prefix_end(&prefix), result.revision)?;
     let argv = invocation.argv_with_positional_replaced(0, Some(&prefix))?;
-    let line = invocation.format_line(&insert_flag(argv, "--prefix"));
+    // Never suggest deleting more than the user asked for.
+    let line = invocation
+        .format_line(&insert_flag(argv, "--prefix"))
+        .filter(|_| invocation.subcommand_path() != "del");
     (count > 0).then_some(Hint {
         why: HintKind::Folder(display_bytes(&prefix), count),
         line,
@@ -308,9 +314,15 @@ fn argument_count_hint(invocation: &Invocation<'_>) -> Option<Hint> {
             let keys = format_command(args)?;
             let first = invocation.argv.iter().position(|token| token == &args[0])?;
             let mut argv = invocation.argv.to_vec();
-            argv.retain(|token| !args[1..].contains(token));
-            argv[first] = b"KEY".to_vec();
-            let command = format_command(&argv)?.replace("KEY", "\"$key\"");
+            let mut after = argv.split_off(first);
+            after.retain(|token| !args.contains(token));
+            let command = [
+                format_command(&argv)?,
+                "\"$key\"".to_owned(),
+                format_command(&after)?,
+            ]
+            .join(" ");
+            let command = command.trim_end();
             let line = format!("for key in {keys}; do {command}; done");
             make_hint(HintKind::ManyKeys(verb.to_owned()), Some(line))
         }

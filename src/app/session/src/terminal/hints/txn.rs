@@ -12,7 +12,7 @@ use units::golang::quote;
 const SECTION_HEADINGS: [&str; 3] = ["compares", "success request", "failure request"];
 
 /// The names that users write for a comparison target, each with the name that etcdctl accepts.
-const COMPARE_TARGET_ALIASES: [(&str, &str); 14] = [
+const COMPARE_TARGET_ALIASES: [(&str, &str); 13] = [
     ("value", "value"),
     ("val", "value"),
     ("version", "version"),
@@ -26,7 +26,6 @@ const COMPARE_TARGET_ALIASES: [(&str, &str); 14] = [
     ("mod_revision", "mod"),
     ("modrevision", "mod"),
     ("key", "value"),
-    ("exists", "version"),
 ];
 
 pub(super) fn hint(invocation: &Invocation<'_>) -> Option<Hint> {
@@ -114,8 +113,11 @@ fn heredoc_command(
         .cloned()
         .collect();
     let mut text = format_command(&argv)?;
-    let expands_variables =
-        invocation.command_line.contains("<<EOF") || invocation.command_line.contains("<< EOF");
+    let delimiter = invocation.command_line.split_once("<<");
+    let expands_variables = delimiter.is_some_and(|(_, rest)| {
+        rest.trim_start_matches(['-', ' '])
+            .starts_with(char::is_alphanumeric)
+    });
     text.push_str(if expands_variables {
         " <<EOF\n"
     } else {
@@ -175,6 +177,10 @@ fn normalize_comparison(line: &str) -> Option<String> {
     });
     let (index, operator) = found.min_by_key(|pair| pair.0)?;
     let (left, right) = (line[..index].trim(), line[index + operator.len()..].trim());
+    // etcd has no `>=` or `<=`.
+    if right.starts_with(['=', '<', '>']) {
+        return None;
+    }
     let (target, key) = match left.split_once('(') {
         Some((target, key)) => (
             target.trim().to_lowercase(),
@@ -208,20 +214,24 @@ impl TxnSections {
     /// Sorts loosely written lines into the three sections. Returns `None` if a line fits nowhere
     /// or there are no requests.
     fn from_lines(lines: &[&str]) -> Option<Self> {
-        let (mut sections, mut section, mut after_blank_line) = (Self::default(), 0, false);
+        let (mut sections, mut section, mut blank_lines) = (Self::default(), 0, 0);
         for line in lines {
             if line.trim().is_empty() {
-                after_blank_line = true;
+                blank_lines += 1;
             } else if let Some(next) = section_index_of_heading(line) {
-                (section, after_blank_line) = (next, false);
+                (section, blank_lines) = (next, 0);
             } else if let Some(request) = normalize_request(line) {
-                let next = section == 0 || after_blank_line && !sections.0[section].is_empty();
+                // etcdctl would read this as the failure branch, but the extra line may be a slip.
+                if section == 0 && blank_lines > 1 {
+                    return None;
+                }
+                let next = section == 0 || blank_lines > 0 && !sections.0[section].is_empty();
                 section += usize::from(next);
-                after_blank_line = false;
+                blank_lines = 0;
                 sections.0.get_mut(section)?.push(request);
             } else if section == 0 {
                 sections.0[0].push(normalize_comparison(line)?);
-                after_blank_line = false;
+                blank_lines = 0;
             } else {
                 return None;
             }

@@ -21,6 +21,7 @@ use crate::{
         waiting::render_status_row,
     },
 };
+use ctl::job::Signal;
 use session::{
     model::{CommandOutput, ConsoleEntry, EntryContent, JobKind, OutputRow},
     play::narration::Event,
@@ -218,10 +219,12 @@ fn render_command(props: &Props, output: &CommandOutput, diff: Option<ReleaseDif
             name.is_none() && !is_stop,
             name.unwrap_or_else(|| output.command.text.clone()),
         );
-        let name = if is_stop {
-            (strings.stopped)(&name)
-        } else {
-            name
+        let is_killed =
+            output.command.did.as_ref().and_then(|did| did.exit) == Some(Signal::Kill.exit_code());
+        let name = match (is_stop, is_killed) {
+            (true, true) => (strings.killed)(&name),
+            (true, false) => (strings.stopped)(&name),
+            (false, _) => name,
         };
         let tag = props
             .follow

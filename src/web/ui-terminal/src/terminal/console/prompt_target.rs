@@ -1,10 +1,7 @@
 //! Decides which shell the prompt types into, and how the prompt presents it.
 
 use super::scope::Scope;
-use session::{
-    play::Reason,
-    view::{Shell, ShellKind, ShellState},
-};
+use session::view::{Shell, ShellState};
 
 pub(super) struct PromptTarget {
     pub shell: Shell,
@@ -16,8 +13,6 @@ pub(super) struct PromptTarget {
     pub interrupted_shell: String,
     /// Whether the transcript stays filtered after Enter.
     pub keeps_filter: bool,
-    /// The etcdctl command that does what the user's last Redis command would.
-    pub instead_of_redis: Option<String>,
 }
 
 impl PromptTarget {
@@ -43,17 +38,11 @@ impl PromptTarget {
         // A command typed into an occupied shell runs in a copy, which the filter would hide.
         let stays_in_shell = scope.alone == Some(own_shell)
             && !host.read(|session| session.is_shell_occupied(own_shell));
-        let instead_of_redis = (state == ShellState::Idle && shell.kind == ShellKind::Etcdctl)
-            .then(|| host.read(|session| session.suggest_next_command(&shell.name)))
-            .flatten()
-            .filter(|next| matches!(next.reason, Reason::Redis(_)))
-            .map(|next| next.line);
         Self {
             state,
             has_chip,
             interrupted_shell: foreground.map_or(&shell.name, |job| &job.shell).clone(),
             keeps_filter: name != own_shell || stays_in_shell,
-            instead_of_redis,
             shell,
         }
     }
