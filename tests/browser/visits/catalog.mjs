@@ -70,6 +70,41 @@ async function continues(browser, base) {
   await later.leave();
 }
 
+async function countsOwnSteps(browser, base) {
+  const student = await Student.open(browser, base, { query: "&lesson=core-keys" });
+  const saved = () => student.page.evaluate(() => localStorage.getItem("etcdscope.lessons"));
+  const goTo = async (...steps) => {
+    for (const step of steps) {
+      await student.byTestId(`step-${step}`).getByRole("button").click();
+      await student.atStep(step);
+    }
+  };
+  await goTo(4, 1, 3, 2, 4);
+  assert.equal(await saved(), null);
+  await student.enter("etcdctl del user/1/ --prefix", "2");
+  await student.page.getByText("Earlier steps are still open.").waitFor();
+  assert.equal(await student.page.locator(".guide__steps > [data-state=done]").count(), 1);
+  await goTo(1);
+  await student.finishStep();
+  assert.equal(await saved(), "etcdscope-lessons\ncore-keys=1\ncore-keys.4=1\n");
+  await goTo(4);
+  await student.byTestId("task-solved").waitFor();
+  await student.button("All lessons").click();
+  assert.match(await student.byTestId("lesson-core-keys").innerText(), /2 of 4/);
+  await student.leave();
+}
+
+async function continuesBegunLesson(browser, base) {
+  const prepare = (page) =>
+    page.addInitScript(() => {
+      localStorage.setItem("etcdscope.lessons", "etcdscope-lessons core-leases=9 core-transactions=2");
+      localStorage.setItem("etcdscope.last-lesson", "core-leases");
+    });
+  const student = await Student.open(browser, base, { query: "&mode=lessons", prepare });
+  assert.match(await student.byTestId("continue").innerText(), /Continue at step 3 of 4/);
+  await student.leave();
+}
+
 /** The election lesson's third released step was the old leader's return. */
 async function releasedSteps(browser, base) {
   const linked = await Student.open(browser, base, { query: "&lesson=election&step=3" });
@@ -77,7 +112,7 @@ async function releasedSteps(browser, base) {
   assert.equal(await linked.title(), "The old leader returns");
   await linked.page.goto(`${base}?lang=en&lesson=go-register&goto=3`);
   await linked.atStep(3);
-  assert.equal(await linked.byTestId("step-2").getAttribute("data-state"), "done");
+  assert.equal(await linked.byTestId("step-2").getAttribute("data-state"), "later");
   await linked.leave();
 
   const prepare = (page) =>
@@ -114,6 +149,8 @@ export const visits = [
   ["catalog: one box finds answers, errors and lessons", search],
   ["catalog: a search index that fails to load is fetched again", searchUnavailable, { full: true }],
   ["catalog: a lesson continues in a later session, and the playground's cluster is kept", continues],
+  ["catalog: only the steps that the user did count, and a solved task stays solved", countsOwnSteps],
+  ["catalog: after a finished lesson, the button leads to one that was begun", continuesBegunLesson, { full: true }],
   ["catalog: released step numbers and saved progress lead to the matching step", releasedSteps],
   ["catalog: each released door opens its track", doors, { full: true }],
 ];

@@ -114,7 +114,7 @@ async function kept(browser, base) {
 
   const other = await Visitor.open(browser, base, { mode: "workbench" });
   await other.openLessons();
-  assert.equal(await other.byTestId("lesson-core-transactions").locator(".goal__mark").getAttribute("class"), "goal__mark");
+  assert.doesNotMatch(await other.byTestId("lesson-core-transactions").innerText(), /1 of 4/);
   await other.page.getByLabel("Open a file…")
     .setInputFiles({ name: "saved.txt", mimeType: "text/plain", buffer: saved });
   await other.until(

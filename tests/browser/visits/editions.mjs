@@ -35,9 +35,12 @@ async function finishedEarlierEdition(browser, base) {
   const link = deflateRawSync(script).toString("base64url");
   const user = await Student.open(browser, base, { query: `&mode=lessons#v1,${link}` });
   await hasSteps(user, 5);
-  const saved = () => user.page.evaluate(() => localStorage.getItem("etcdscope.lessons"));
-  await user.until(async () => /core-watches/.test(await saved()), "the progress is not saved");
-  assert.match(await saved(), /^core-watches@2=5$/m);
+  await user.byTestId("task-solved").waitFor();
+  // Looking at someone's link completes nothing.
+  assert.equal(await user.page.evaluate(() => localStorage.getItem("etcdscope.lessons")), null);
+  await user.page.evaluate(() => localStorage.setItem("etcdscope.lessons", "etcdscope-lessons core-watches=4"));
+  await user.button("All lessons").click();
+  await user.byTestId("lesson-core-watches").getByText("5 of 5").waitFor({ state: "attached" });
   await user.leave();
 }
 

@@ -43,7 +43,7 @@ const moments = (lang) => async (browser, base) => {
   await stepIs(visitor, 2, "current");
   await story.getByRole("button", { name: words.rule }).click();
   await story.getByRole("button", { name: words.rule }).waitFor({ state: "detached" });
-  await stepIs(visitor, 1, "done");
+  await stepIs(visitor, 1, "later");
   await stepIs(visitor, 2, "current");
   await playStep(visitor, 2);
   await visitor.leave();
@@ -55,7 +55,6 @@ const index = (lang) => async (browser, base) => {
   const story = visitor.byTestId("story");
   await story.getByRole("heading", { name: words.index }).waitFor();
   await story.getByRole("button", { name: words.moment }).click();
-  await stepIs(visitor, 3, "done");
   await stepIs(visitor, 4, "current");
   await visitor.leave();
 };
@@ -85,7 +84,7 @@ async function leap(browser, base) {
   assert.match(await story.innerText(), words.lost);
   await story.getByRole("button", { name: words.rule }).click();
   await story.getByRole("button", { name: words.rule }).waitFor({ state: "detached" });
-  await stepIs(visitor, 3, "done");
+  await stepIs(visitor, 3, "later");
   await stepIs(visitor, 4, "current");
   await visitor.leave();
 }
@@ -111,7 +110,7 @@ async function presses(browser, base) {
 async function later(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=partition" });
   await visitor.byTestId("step-4").getByRole("button").first().click();
-  await stepIs(visitor, 3, "done");
+  await stepIs(visitor, 4, "current");
   // infra1 is still cut off.
   const { stdout } = await visitor.exec("etcdctl --endpoints=:22379 get price --print-value-only");
   assert.equal(stdout, "20\n", "the steps before it were not played");
@@ -120,7 +119,8 @@ async function later(browser, base) {
   const other = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=partition" });
   await other.type("etcdctl put mine 1");
   await other.byTestId("step-4").getByRole("button").first().click();
-  await stepIs(other, 3, "done");
+  await stepIs(other, 4, "current");
+  assert.equal((await other.exec("etcdctl --endpoints=:22379 get price --print-value-only")).stdout, "20\n");
   await other.leave();
 }
 

@@ -17,6 +17,8 @@ const walks = (lessons, viewport, lang) => async (browser, base) => {
   for (const lesson of lessons) {
     await student.start(lesson);
     problems.push(...(await student.walk(lesson)));
+    if (await student.page.locator(".guide__steps > :not([data-state=done])").count())
+      problems.push(`${lesson}: a step does not count as done`);
   }
   assert.deepEqual(problems, []);
   await student.leave();

@@ -17,6 +17,7 @@ ui_base::texts! {
     resume: &'static str = "Continue", "继续";
     skip_ahead: &'static str = "Skip ahead", "快进";
     lesson_done: &'static str = "Lesson complete!", "本课已完成！";
+    steps_left: &'static str = "Earlier steps are still open.", "前面还有步骤未完成。";
     /// Comes before the next lesson's title.
     next: &'static str = "Next: ", "下一课：";
     next_lesson: &'static str = "Next lesson", "下一课";

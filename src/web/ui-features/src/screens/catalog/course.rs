@@ -101,7 +101,8 @@ fn render_lesson_card(catalog: &Catalog<'_>, index: usize, summary: &LessonSumma
     }
 }
 
-/// Returns the lesson that was opened last, if it is unfinished, or else the first unfinished one.
+/// Returns the lesson that was opened last, if it is unfinished. Otherwise, returns the first unfinished one,
+/// preferring those of the course that the user has begun.
 fn next_lesson<'a>(catalog: &'a Catalog<'_>) -> Option<&'a LessonSummary> {
     let mut unfinished = catalog
         .heads
@@ -110,15 +111,21 @@ fn next_lesson<'a>(catalog: &'a Catalog<'_>) -> Option<&'a LessonSummary> {
     let last = unfinished
         .clone()
         .find(|summary| Some(&summary.name) == catalog.done.last_opened());
-    last.or_else(|| unfinished.next())
+    let is_begun = |summary: &&LessonSummary| catalog.state_of(summary) == GoalState::Begun;
+    last.or_else(|| core_lessons(catalog).find(is_begun))
+        .or_else(|| unfinished.next())
 }
 
 pub(super) fn render_continue_button(catalog: &Catalog<'_>) -> Option<Html> {
     let summary = next_lesson(catalog)?;
+    let is_new = core_lessons(catalog).all(|lesson| catalog.state_of(lesson) == GoalState::Open);
     let label = match catalog.done.completed_steps(summary) {
-        0 if summary.name == CORE[0] => catalog.words.course().start.to_owned(),
-        0 => catalog.words.player().resume.to_owned(),
-        done => (catalog.words.catalog().resume)(done + 1, summary.steps),
+        0 if is_new && summary.name == CORE[0] => catalog.words.course().start.to_owned(),
+        // If the user has skipped a step, their session may be at any step.
+        done @ 1.. if catalog.done.first_unfinished_step(summary) == Some(done) => {
+            (catalog.words.catalog().resume)(done + 1, summary.steps)
+        }
+        _ => catalog.words.player().resume.to_owned(),
     };
     let title = strip_markup((catalog.words.labels.text)(&summary.title));
     Some(html! {

@@ -209,7 +209,10 @@ fn render_up_next(props: &Props, lesson: &Lesson) -> Html {
     let (label, title) = match lesson.steps.get(props.seen.current_step + 1) {
         Some(step) => (props.words.learn().up_next, Some(&step.title)),
         None => (
-            props.words.player().lesson_done,
+            match props.steps_done.contains(&false) && !props.is_presenting {
+                true => props.words.player().steps_left,
+                false => props.words.player().lesson_done,
+            },
             props
                 .next_lesson()
                 .filter(|_| props.homework.is_none() && !props.is_presenting)

@@ -36,7 +36,7 @@ use actions::{AutoplayPhase, LessonController};
 pub(super) use clicker::play_to_end_of_step;
 pub use detour::detour_note;
 pub(super) use homework::prepare_homework;
-use lesson::Lesson;
+use lesson::{Lesson, LessonSummary};
 pub(super) use opening::{
     open_custom_lesson, prepare_active_lesson, prepare_lesson, prepare_linked_lesson, show_step,
 };
@@ -139,13 +139,10 @@ pub(super) fn render(context: &Context, ActiveLesson { controller, open }: Activ
         shows_go: prefs::lessons_show_go_code(),
         heads: library::summaries(),
         is_course_complete: state.saved_progress.is_course_complete(),
-        guess: match &answers {
-            Some(answers) => answers.choice(step),
-            None => sessions::guess(host, step),
-        },
+        guess: guess(host, step),
         steps_done: match &answers {
             Some(answers) => answers.steps_done(&lesson),
-            None => progress.steps_done.clone(),
+            None => own_steps_done(context, &source, &progress),
         },
         needs_time: task::needs_time(host, &progress),
         seconds_past_expiry: task::seconds_past_expiry(host, &progress),
@@ -210,34 +207,58 @@ impl LessonController {
         let Some((source, lesson, progress)) = self.open_lesson() else {
             return;
         };
-        let steps_done = match Answers::of_session(&self.host) {
-            Some(mut answers) => {
-                self.keep_homework(&answers, &source, &lesson, &progress);
-                homework::lock_revealed_answers(&mut answers, &lesson, &progress);
-                answers
-                    .steps_done(&lesson)
-                    .iter()
-                    .take_while(|is_done| **is_done)
-                    .count()
-            }
-            None => progress
-                .steps_done
-                .iter()
-                .filter(|is_done| **is_done)
-                .count(),
+        if let Some(mut answers) = Answers::of_session(&self.host) {
+            self.keep_homework(&answers, &source, &lesson, &progress);
+            homework::lock_revealed_answers(&mut answers, &lesson, &progress);
+        }
+        let Some(summary) = summary_of(&source) else {
+            return;
         };
-        let saved = &mut self.state.borrow_mut().saved_progress;
-        if let LessonSource::Course(name) = &source
-            && let Some(summary) = library::summaries()
-                .iter()
-                .find(|summary| summary.name == *name)
-            && !saved.is_recorded(summary, steps_done)
-        {
+        let (mut state, shown) = (self.state.borrow_mut(), progress.current_step);
+        // A step that only asks leaves no trace in the session, so its answer completes it.
+        let is_answered = lesson.steps[shown].only_asks() && guess(&self.host, shown).is_some();
+        let completed =
+            (state.progress.unsaved_step.take()).filter(|step| !lesson.steps[*step].only_asks());
+        let saved = &mut state.saved_progress;
+        let step = completed
+            .or_else(|| (is_answered && !saved.steps_done(&summary)[shown]).then_some(shown));
+        if step.is_some() || saved.last_opened() != Some(&summary.name) {
             // Another browser tab may have saved progress meanwhile.
             *saved = SavedProgress::load();
-            saved.record_lesson(summary, steps_done);
+            saved.record_opening(&summary);
+            if let Some(step) = step {
+                saved.record_step(&summary, step);
+            }
         }
     }
+}
+
+fn summary_of(source: &LessonSource) -> Option<LessonSummary> {
+    match source {
+        LessonSource::Course(name) => library::summary(name),
+        LessonSource::Own(_) => None,
+    }
+}
+
+/// Returns the choice that the user has picked for a step's question.
+fn guess(host: &Host, step: usize) -> Option<usize> {
+    match Answers::of_session(host) {
+        Some(answers) => answers.choice(step),
+        None => sessions::guess(host, step),
+    }
+}
+
+/// Returns whether each step is done in the session, leaving out those that a jump has played for the user. A
+/// presentation and a shared link show how far their session is instead.
+fn own_steps_done(context: &Context, source: &LessonSource, progress: &Progress) -> Vec<bool> {
+    let mut done = progress.steps_done.clone();
+    let is_own = !context.is_presenting && !context.host.0.is_foreign_session();
+    if let Some(summary) = summary_of(source).filter(|_| is_own) {
+        let saved = SavedProgress::load().steps_done(&summary);
+        let earlier = done.iter_mut().zip(saved).take(progress.current_step);
+        earlier.for_each(|(is_done, is_saved)| *is_done &= is_saved);
+    }
+    done
 }
 
 /// Opens the step's program in the editor.

@@ -128,7 +128,7 @@ async fn open_lesson(host: &Host, name: String, step: Option<usize>) -> Prepared
             })
     };
     let saved = library::summary(&name)
-        .map(|summary| SavedProgress::load().completed_steps(&summary) % summary.steps);
+        .and_then(|summary| SavedProgress::load().first_unfinished_step(&summary));
     // After *Reset progress*, a lesson begins anew.
     if SavedProgress::load().has_opened(&name) {
         open_saved_sessions(host, &source, SessionOrigin::Own).await;

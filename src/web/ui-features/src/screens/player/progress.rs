@@ -1,4 +1,4 @@
-//! Caches the player's progress, and notices newly completed steps for screen readers.
+//! Caches the player's progress, and notices the steps that the user completes.
 
 use std::{rc::Rc, sync::Arc};
 
@@ -17,9 +17,16 @@ pub(super) struct ProgressTracker {
     latest: Rc<Progress>,
     /// The player's lesson and a copy for the panel, once the reader has left the script.
     renumbered: Option<(Arc<Lesson>, Rc<Lesson>)>,
-    /// For each step, whether its completion was announced, or preceded the switch to this session.
-    announced: Vec<bool>,
     pub(super) last_completed_step: Option<usize>,
+    /// The same step, until the saved progress has taken it.
+    pub(super) unsaved_step: Option<usize>,
+}
+
+/// Returns the shown step, and whether it is done. The rest of a command may still break one of a task's rules.
+fn shown_step(progress: &Progress) -> (usize, bool) {
+    let is_done = progress.steps_done.get(progress.current_step) == Some(&true);
+    let is_undecided = progress.task.is_some() && progress.is_busy;
+    (progress.current_step, is_done && !is_undecided)
 }
 
 impl ProgressTracker {
@@ -45,6 +52,7 @@ impl ProgressTracker {
         if (self.lesson_id, self.cache_key) == (lesson_id, cache_key) {
             return self.latest();
         }
+        let (earlier_step, was_done) = shown_step(&self.latest);
         self.latest = Rc::new(
             (steps > 0)
                 .then(|| host.lesson_progress())
@@ -57,18 +65,17 @@ impl ProgressTracker {
             self.renumbered =
                 unchanged.or_else(|| Some((lesson.clone(), Rc::new(Lesson::clone(&lesson)))));
         }
+        // Other steps can be done in the session because a jump has played them. The next step is done on
+        // arrival if the user has typed its commands ahead, or if the sender of a link has run them.
+        let (step, is_done) = shown_step(&self.latest);
+        let is_own_work = match was_done {
+            true => step == earlier_step + 1 && !host.is_foreign_session(),
+            false => step == earlier_step,
+        };
         if self.lesson_id != lesson_id {
-            (self.announced, self.last_completed_step) = (self.latest.steps_done.clone(), None);
-        }
-        for (step, (announced, done)) in self
-            .announced
-            .iter_mut()
-            .zip(&self.latest.steps_done)
-            .enumerate()
-        {
-            if *done && !std::mem::replace(announced, true) {
-                self.last_completed_step = Some(step);
-            }
+            (self.last_completed_step, self.unsaved_step) = (None, None);
+        } else if is_done && is_own_work {
+            (self.last_completed_step, self.unsaved_step) = (Some(step), Some(step));
         }
         (self.lesson_id, self.cache_key) = (lesson_id, cache_key);
         self.latest()

@@ -38,7 +38,7 @@ pub(super) struct Props {
     pub lesson: Rc<Lesson>,
     /// The user's progress through the lesson.
     pub seen: Rc<Progress>,
-    /// Whether each step is done. In homework, that includes the work in other sessions.
+    /// Whether the user has done each step. In homework, that includes the work in other sessions.
     pub steps_done: Vec<bool>,
     /// The step most recently completed since this session became the current one.
     pub last_completed_step: Option<usize>,

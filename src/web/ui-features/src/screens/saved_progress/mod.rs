@@ -14,7 +14,8 @@ thread_local! {
     static WRITE_COUNT: Cell<u32> = const { Cell::new(0) };
 }
 
-/// The number of completed steps by lesson name, and the name of the lesson that was opened last.
+/// The counts by entry name, and the name of the lesson that was opened last. A lesson's entry counts the
+/// completed steps from its first on. Each completed step after a gap has an entry of its own.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct SavedProgress(NameMap<usize>, Option<String>);
 
@@ -60,9 +61,21 @@ impl SavedProgress {
         self.0.get(name).copied().unwrap_or(0)
     }
 
-    /// Returns the number of completed steps of a lesson, in its current step order.
+    /// Returns whether each step of a lesson is complete, in its current step order.
+    pub(super) fn steps_done(&self, summary: &LessonSummary) -> Vec<bool> {
+        let leading = stored::leading_steps(summary, |name| self.stored_step_count(name));
+        let is_done =
+            |step| step < leading || self.stored_step_count(&step_entry_name(summary, step)) > 0;
+        (0..summary.steps).map(is_done).collect()
+    }
+
     pub(super) fn completed_steps(&self, summary: &LessonSummary) -> usize {
-        stored::completed_steps(summary, |name| self.stored_step_count(name))
+        let steps = self.steps_done(summary).into_iter();
+        steps.filter(|is_done| *is_done).count()
+    }
+
+    pub(super) fn first_unfinished_step(&self, summary: &LessonSummary) -> Option<usize> {
+        self.steps_done(summary).iter().position(|is_done| !is_done)
     }
 
     pub(super) fn is_course_complete(&self) -> bool {
@@ -83,16 +96,29 @@ impl SavedProgress {
         self.1.as_deref() == Some(name) || super::library::summary(name).is_some_and(is_begun)
     }
 
-    /// Whether [`Self::record_lesson`] would change nothing.
-    pub(super) fn is_recorded(&self, summary: &LessonSummary, steps: usize) -> bool {
-        self.last_opened() == Some(&summary.name) && steps <= self.completed_steps(summary)
-    }
-
-    /// Records that a lesson was opened last and that `steps` of its steps are complete.
-    pub(super) fn record_lesson(&mut self, summary: &LessonSummary, steps: usize) {
-        self.record_step_count(&stored::entry_name(summary), steps);
+    pub(super) fn record_opening(&mut self, summary: &LessonSummary) {
         self.1 = Some(summary.name.clone());
         Key::LastLesson.set(&summary.name);
+    }
+
+    /// Records that the user has completed one step of a lesson.
+    pub(super) fn record_step(&mut self, summary: &LessonSummary, step: usize) {
+        let Some(first) = self
+            .first_unfinished_step(summary)
+            .filter(|first| *first <= step)
+        else {
+            return;
+        };
+        if step > first {
+            return self.record_step_count(&step_entry_name(summary, step), 1);
+        }
+        let done = self.steps_done(summary);
+        let next = (step + 1..done.len()).find(|later| !done[*later]);
+        let leading = next.unwrap_or(done.len());
+        for joined in step..leading {
+            self.0.remove(&step_entry_name(summary, joined));
+        }
+        self.record_step_count(&stored::entry_name(summary), leading);
     }
 
     /// Saves `steps` as the count for `name`, unless the stored count is already as high.
@@ -110,6 +136,10 @@ impl SavedProgress {
             self.record_step_count(name, *steps);
         }
     }
+}
+
+fn step_entry_name(summary: &LessonSummary, step: usize) -> String {
+    format!("{}.{}", stored::entry_name(summary), step + 1)
 }
 
 impl fmt::Display for SavedProgress {
@@ -139,8 +169,22 @@ mod tests {
             [0, 2, 4, 5]
         );
         let mut done = saved(1);
-        done.record_lesson(&head, 3);
+        done.record_step(&head, 2);
         assert_eq!(done.completed_steps(&head), 3);
+    }
+
+    #[test]
+    fn a_later_step_completes_no_earlier_one() {
+        let lesson = super::super::library::summary("core-keys").expect("a lesson");
+        let mut saved = SavedProgress::default();
+        for step in [3, 0, 2, 0] {
+            saved.record_step(&lesson, step);
+        }
+        let mut saved = SavedProgress::parse(&saved.to_string()).expect("progress");
+        assert_eq!(saved.steps_done(&lesson), [true, false, true, true]);
+        assert_eq!(saved.first_unfinished_step(&lesson), Some(1));
+        saved.record_step(&lesson, 1);
+        assert_eq!(saved.to_string(), format!("{FILE_HEADER}\ncore-keys=4\n"));
     }
 
     #[test]

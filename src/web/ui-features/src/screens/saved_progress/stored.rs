@@ -10,8 +10,9 @@ pub(super) fn entry_name(summary: &LessonSummary) -> String {
     format!("{}{suffix}", summary.name)
 }
 
-/// `stored` returns the count under a name. The steps of a retired lesson count for its successor.
-pub(super) fn completed_steps(summary: &LessonSummary, stored: impl Fn(&str) -> usize) -> usize {
+/// Returns how many of a lesson's first steps are complete. `stored` returns the count under a name. The steps of
+/// a retired lesson count for its successor.
+pub(super) fn leading_steps(summary: &LessonSummary, stored: impl Fn(&str) -> usize) -> usize {
     let retired = RETIRED_LESSONS
         .iter()
         .filter(|(_, successor)| *successor == summary.name);
