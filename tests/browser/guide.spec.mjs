@@ -47,6 +47,15 @@ test("guide: a reload while a tour stage plays keeps the user's commands", async
   await user.leave();
 });
 
+test("guide: a double click on the main button goes on by one screen", async ({ browser, appUrl }) => {
+  const user = await Student.open(browser, appUrl);
+  await user.byTestId("tour-button").dblclick();
+  await user.atStage(1);
+  expect((await user.state()).revision).toBe(2);
+  expect(await user.stage()).toBe(1);
+  await user.leave();
+});
+
 test("guide: Undo keeps the keyboard focus when nothing is left to undo", async ({ browser, appUrl }) => {
   const student = await Student.open(browser, appUrl, { query: "&lesson=core-keys&step=4", viewport: LAPTOP });
   await student.atStep(4);

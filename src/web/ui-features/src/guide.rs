@@ -92,11 +92,17 @@ pub struct MainButton<'a> {
 impl MainButton<'_> {
     pub fn render(self) -> Html {
         let variant = (self.purpose == Purpose::Advance).then_some("button--primary");
+        // The second click of a double click would act on a screen that the user has not read.
+        let onclick = Callback::from(move |event: MouseEvent| {
+            if event.detail() != 2 {
+                self.on_press.emit(());
+            }
+        });
         html! {
             <button type="button" id={MAIN_BUTTON_ID} class={classes!("button", "button--large", variant)} data-testid={self.test_id}
                 data-playing={(self.purpose == Purpose::Skip).to_string()} data-help={(self.purpose == Purpose::Help).to_string()}
                 data-finished={self.is_finished.to_string()} data-clicker={self.has_clicker.then_some("forward")}
-                aria-disabled={(self.purpose == Purpose::Blocked).then_some("true")} onclick={self.on_press.reform(drop)}>
+                aria-disabled={(self.purpose == Purpose::Blocked).then_some("true")} {onclick}>
                 { icon(self.glyph) }{ self.label }
             </button>
         }
