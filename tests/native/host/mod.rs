@@ -8,6 +8,7 @@ mod clock;
 mod cluster_picture;
 mod commands;
 mod console;
+mod demonstrations;
 mod element;
 mod explanations;
 mod lessons;

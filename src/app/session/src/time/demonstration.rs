@@ -181,7 +181,10 @@ impl Demonstration {
                 .input_at(inputs)
                 .and_then(|entry| entry.input.target_shell())
                 .map(str::to_owned),
-            until: position_before(self.branch(), inputs + 1).map(|at| at.stamp.time),
+            // The next input may have come before this command had taken effect, as in a paste. The next
+            // call goes back to that moment.
+            until: position_before(self.branch(), inputs + 1)
+                .map(|at| at.stamp.time + COMMAND_TIME),
         }))
     }
 }
