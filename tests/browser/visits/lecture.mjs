@@ -86,7 +86,7 @@ async function editedPlan(browser, base) {
   await teacher.button("Move up: What is a lease for?").click();
   await page.getByLabel("First step").first().selectOption("2");
   await teacher.button("Your own text").click();
-  await page.getByRole("textbox", { name: "Your own text" }).fill("<b>a_b</b> & 再见\n- Why?\n> Because");
+  await page.getByRole("textbox", { name: "Your own text" }).fill("<b>a_b</b> & 再见\n- Why?\n> 1. Because\n> 2. Also");
   await teacher.button("Remove: What to remember").click();
   await teacher.button("Undo").click();
   await page.reload();
@@ -113,7 +113,7 @@ async function editedPlan(browser, base) {
   assert.deepEqual(await lecturer.screen(), midStep);
   await page.getByLabel("Parts of the lecture").selectOption("8");
   assert.equal((await lecturer.screen()).text, "<b>a_b</b> & 再见\nWhy?");
-  assert.match((await lecturer.press("PageDown")).text, /\nBecause$/);
+  assert.match((await lecturer.press("PageDown")).text, /\n1\. Because\n2\. Also$/);
   assert.deepEqual(await violations(page), []);
 
   await page.goto(link.slice(0, -4));

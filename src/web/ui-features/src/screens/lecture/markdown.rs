@@ -28,7 +28,7 @@ enum Section {
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct SlideBody {
     sections: Vec<Section>,
-    /// What the next press reveals. Empty if the slide asks nothing.
+    /// The lines that the next press reveals. Empty if the slide asks nothing.
     pub answer: String,
 }
 
@@ -88,7 +88,7 @@ impl SlideBody {
             }
         }
         body.sections.push(Section::Markdown(text));
-        body.answer = answer.join(" ");
+        body.answer = answer.join("\n");
         body
     }
 
@@ -246,7 +246,7 @@ mod tests {
     fn code_keeps_its_marks_and_links() {
         let body = SlideBody::parse("Title\n```\n> curl http://a\n```\n》 Yes\n> really");
         assert_eq!(body.sections, [markdown("\n```\n> curl http://a\n```\n")]);
-        assert_eq!(body.answer, "Yes really");
+        assert_eq!(body.answer, "Yes\nreally");
     }
 
     #[test]
