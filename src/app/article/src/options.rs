@@ -13,6 +13,8 @@ pub(crate) struct BlockOptions {
     /// Whether the author has declared the block runnable, whatever its language.
     pub is_chosen: bool,
     pub is_off: bool,
+    /// Whether a lesson or a figure takes the block's place.
+    pub is_embed: bool,
     /// The seconds that pass before the block.
     pub wait: Option<u64>,
     /// Commands that the reader does not see.
@@ -56,7 +58,8 @@ impl BlockOptions {
 
     pub(crate) fn set(&mut self, name: &str, value: &str) {
         match name {
-            "off" | "figure" | "lesson" | "goto" => self.is_off = true,
+            "off" => self.is_off = true,
+            "figure" | "lesson" | "goto" => (self.is_off, self.is_embed) = (true, true),
             "run" => self.run = Some(value.to_owned()),
             "members" => self.settings.push(format!("members={value}")),
             "world" => self.settings.push(value.to_owned()),

@@ -258,7 +258,8 @@ impl Article {
         if options.is_chosen && !options.is_off {
             return self.parse_chosen_block(block, options, parser);
         }
-        if !(may_contain_commands(block) || is_json && is_output)
+        if options.is_embed
+            || !(may_contain_commands(block) || is_json && is_output)
             || self.take_key_listing(block)
             || paste::is_diagram(&block.text())
         {

@@ -224,6 +224,17 @@ fn outline_has_the_rows_and_the_block_of_sample_output() {
 }
 
 #[test]
+fn embedded_lesson_or_figure_is_not_sample_output() {
+    for option in ["lesson=partition goto=2", "figure=lease"] {
+        let article = Article::parse(&format!(
+            "```sh\netcdctl get a\n```\n```\n# etcdscope: {option}\n```"
+        ));
+        assert_eq!(article.outline(0).output_block, None, "{option}");
+        assert!(article.steps[0].printed.is_empty(), "{option}");
+    }
+}
+
+#[test]
 fn only_background_jobs_are_redirected() {
     for (line, expected) in [
         (
