@@ -148,7 +148,7 @@ async function damaged(browser, base) {
     const ends = '.headline[role="alert"], [data-testid="space"][data-exact="true"]';
     await page.waitForFunction(([name, ends]) => {
       const shown = document.querySelector('.viewer > header [aria-selected="true"]');
-      return (shown?.textContent === name && document.querySelector(ends)) || document.querySelector('[data-testid="compared"]');
+      return shown?.textContent === name && document.querySelector(ends);
     }, [name, ends], { timeout: PATIENCE });
   }
   await visitor.leave();

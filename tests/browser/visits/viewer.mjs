@@ -148,6 +148,10 @@ async function two(browser, base) {
   await parts(page);
   await drop(page, ["before.db", snapshot("kubernetes-new-3.5.db")]);
   const compared = visitor.byTestId("compared");
+  const tab = viewer(page).getByRole("tab", { name: "What changed" });
+  await tab.waitFor();
+  assert.equal(await compared.count(), 0, "the comparison has replaced the report");
+  await tab.click();
   await compared.getByText(/^Changes to keys between before\.db and after\.db: /).waitFor();
   await compared.getByRole("row", { name: /stuck.*added/ }).first().waitFor();
   await visitor.leave();

@@ -101,12 +101,14 @@ fn dialog_header(props: &Props) -> Html {
         // If there is no dialog, it is already closed.
         let _ = close_dialog(&event);
     });
+    let dispatcher = props.shelf.dispatcher();
+    let on_compare = Callback::from(move |()| dispatcher.dispatch(ViewerAction::AwaitComparison));
     html! {
         <header>
             <h2 id="viewer-title" class="text-title">{ language.localize(&ViewerText::Title) }</h2>
             if !props.shelf.files.is_empty() { { render_file_tabs(props) } }
             <span class="grow" />
-            if !props.shelf.files.is_empty() { { render_compare_button(language) } }
+            if !props.shelf.files.is_empty() { { render_compare_button(language, on_compare) } }
             <Button variant={Variant::Quiet} target={Target::NewTab(language.localize(&ViewerText::HelpUrl))}>{ language.localize(&ViewerText::Help) }</Button>
             // This clicks the main app's language button, which is behind the dialog.
             <Button variant={Variant::Quiet} lang={language.toggled().tag()} onclick={|_| browser::click("[data-act=language]")}>

@@ -20,8 +20,8 @@ use crate::strings::ViewerText;
 /// The name of the global function, defined by `boot.js`, that opens files in the viewer.
 const OPEN_FILES_FUNCTION: &str = "etcdscopeView";
 
-/// Opens the files that the user selected in a file input.
-fn open_selected_files(event: &Event) -> Option<()> {
+/// Opens the files that the user selected in a file input, after emitting `on_select`.
+fn open_selected_files(event: &Event, on_select: &Callback<()>) -> Option<()> {
     let input: HtmlInputElement = event.target()?.dyn_into().ok()?;
     let files = Reflect::get(&input, &"files".into()).ok()?;
     // Copy the list before clearing the input. Clearing it lets the user select the same file
@@ -29,16 +29,22 @@ fn open_selected_files(event: &Event) -> Option<()> {
     let files = Array::from(&files);
     input.set_value("");
     if files.length() > 0 {
+        on_select.emit(());
         browser::call_method(&js_sys::global(), OPEN_FILES_FUNCTION, &files);
     }
     Some(())
 }
 
 /// Renders a button that opens the browser's file or directory picker.
-fn file_picker(label: String, variant: Variant, is_directory: bool) -> Html {
-    let onchange = Callback::from(|event: Event| {
+fn file_picker(
+    label: String,
+    variant: Variant,
+    is_directory: bool,
+    on_select: Callback<()>,
+) -> Html {
+    let onchange = Callback::from(move |event: Event| {
         // This fails only if the event has no input element, and then nothing was selected.
-        let _ = open_selected_files(&event);
+        let _ = open_selected_files(&event, &on_select);
     });
     html! {
         <FileButton {variant} is_directory={is_directory} {onchange}>
@@ -51,18 +57,19 @@ fn file_picker(label: String, variant: Variant, is_directory: bool) -> Html {
 pub(super) fn render_open_buttons(language: Language) -> Html {
     html! {
         <div class="inline inline--wrap">
-            { file_picker(language.localize(&ViewerText::OpenFile), Variant::Primary, false) }
-            { file_picker(language.localize(&ViewerText::OpenFolder), Variant::Normal, true) }
+            { file_picker(language.localize(&ViewerText::OpenFile), Variant::Primary, false, Callback::noop()) }
+            { file_picker(language.localize(&ViewerText::OpenFolder), Variant::Normal, true, Callback::noop()) }
         </div>
     }
 }
 
 /// Renders the button that opens another file for comparison.
-pub(super) fn render_compare_button(language: Language) -> Html {
+pub(super) fn render_compare_button(language: Language, on_select: Callback<()>) -> Html {
     file_picker(
         language.localize(&ViewerText::CompareWithAnother),
         Variant::Quiet,
         false,
+        on_select,
     )
 }
 

@@ -42,10 +42,15 @@ pub(crate) struct ViewerState {
     pub(crate) comparison: Option<([usize; 2], Rc<Comparison>)>,
     /// Whether the comparison is shown instead of the selected file.
     pub(crate) shows_comparison: bool,
+    /// The index of the file that the user chose in order to compare it. No other comparison is shown by itself,
+    /// because it would replace a report that is being read.
+    awaited_comparison: Option<usize>,
 }
 
 pub(crate) enum ViewerAction {
     Open(String),
+    /// The next file is opened in order to compare it.
+    AwaitComparison,
     Show(usize),
     /// Shows the comparison of two databases.
     Compare,
@@ -66,7 +71,9 @@ impl Reducible for ViewerState {
                     ..OpenedFile::default()
                 });
             }
+            ViewerAction::AwaitComparison => next.awaited_comparison = Some(next.files.len()),
             ViewerAction::Show(database) => {
+                next.awaited_comparison = None;
                 (next.selected, next.shows_comparison) = (database, false);
             }
             ViewerAction::Compare => next.shows_comparison = true,
@@ -75,7 +82,8 @@ impl Reducible for ViewerState {
                 comparison,
             }) => {
                 next.comparison = Some((databases, Rc::from(comparison)));
-                next.shows_comparison = true;
+                let is_ready = |file: &mut usize| databases.contains(file);
+                next.shows_comparison |= next.awaited_comparison.take_if(is_ready).is_some();
             }
             ViewerAction::Stop(database) => next.files[database].stopped = true,
             ViewerAction::WorkerMessage(ReaderMessage::Report { database, report }) => {
