@@ -63,6 +63,12 @@ test("editor: errors and completions come from the compiler, and keys trigger no
   await page.keyboard.type(" ?/ ");
   expect(await code.inputValue()).toContain("println(cli.Unix ?/ Nope)");
   await expect(page.getByRole("dialog")).toHaveCount(0);
+  await page.keyboard.press("ControlOrMeta+a");
+  await page.keyboard.type("(");
+  expect(await code.inputValue()).toMatch(/^\(package main[^]*\)$/);
+  await page.keyboard.press("ControlOrMeta+a");
+  await page.keyboard.type("// new");
+  expect(await code.inputValue()).toBe("// new");
   await user.leave();
 });
 

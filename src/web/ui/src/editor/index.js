@@ -16,6 +16,7 @@ import { breakpoints, breakpointLines, setBreakpoints } from "./breakpoints.js";
 import { fileKeys, viMode } from "./files.js";
 import { goLanguage, lessonLanguage } from "./languages.js";
 import { marks, offsetOf, setMarks } from "./marks.js";
+import { overtyping } from "./overtyping.js";
 import { CHINESE_PHRASES } from "./phrases.js";
 import { TextSync } from "./text-sync.js";
 import { theme } from "./theme.js";
@@ -108,6 +109,7 @@ export function createEditor(host, initial, report, early) {
   const extensions = [
     extensionsOfKind(initial, report, sync),
     [theme, history(), search({ top: true }), marks(report), sync.extension, labelling.of(labels(initial))],
+    overtyping,
     keymap.of([...searchKeymap, ...historyKeymap, ...defaultKeymap]),
   ];
   const view = new EditorView({ doc: initial.text, extensions, parent: root, root });
