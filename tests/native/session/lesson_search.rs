@@ -77,6 +77,25 @@ fn a_pasted_log_finds_its_error_and_the_lesson_about_it() {
 }
 
 #[test]
+fn only_an_error_that_the_catalog_lacks_is_unknown() {
+    let catalog = errors::read(errors::TABLE).expect("the error catalog is valid");
+    for (text, is_unknown) in [
+        ("etcdserver: key is not provided", true),
+        ("etcdserver: lease already exists", true),
+        ("Error: the moon is full", true),
+        (r#"{"level":"warn","msg":"the moon is full"}"#, true),
+        ("Error: etcdserver: mvcc: database space exceeded", false),
+        ("why is my watch silent?", false),
+    ] {
+        assert_eq!(
+            errors::is_unknown_error(&catalog, text),
+            is_unknown,
+            "{text}"
+        );
+    }
+}
+
+#[test]
 fn every_answer_has_both_languages_and_an_existing_lesson() {
     let answers = parse_answers(ANSWERS).expect("the answers are valid");
     assert!(!answers.is_empty());

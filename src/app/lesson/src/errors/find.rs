@@ -19,6 +19,27 @@ pub struct ErrorMatch<'a> {
 /// Words that prefix many errors and so do not help to tell them apart.
 const NOISE_WORDS: [&str; 6] = ["etcdserver", "mvcc", "error", "rpc", "code", "desc"];
 
+/// Text that tells a pasted error from a question.
+const ERROR_MARKERS: [&str; 17] = [
+    "etcdserver:",
+    "etcdclient:",
+    "clientv3:",
+    "concurrency:",
+    "mvcc:",
+    "auth:",
+    "membership:",
+    "raft:",
+    "wal:",
+    "snap:",
+    "grpc:",
+    "tls:",
+    "x509:",
+    "error:",
+    "panic:",
+    "error from server",
+    "\"level\":",
+];
+
 /// The maximum length of a word that contains a digit but is not treated as an ID, such as `x509`
 /// or `sha256`.
 const MAX_NON_ID_LEN: usize = 6;
@@ -76,6 +97,15 @@ pub fn find<'a>(catalog: &'a [KnownError], text: &str) -> Vec<ErrorMatch<'a>> {
     );
     fuzzy_matches.truncate(MAX_FUZZY_MATCHES);
     fuzzy_matches
+}
+
+/// Returns whether `text` looks like an error message or a log line, but contains none of the catalog's.
+pub fn is_unknown_error(catalog: &[KnownError], text: &str) -> bool {
+    let lowercase = text.to_lowercase();
+    ERROR_MARKERS
+        .iter()
+        .any(|marker| lowercase.contains(marker))
+        && !find(catalog, text).iter().any(|found| found.whole)
 }
 
 /// Sorts errors by descending weight, dropping duplicates and those with zero weight.

@@ -5,7 +5,7 @@
 mod find;
 mod read;
 
-pub use find::{ErrorMatch, find};
+pub use find::{ErrorMatch, find, is_unknown_error};
 pub use read::read;
 
 use crate::Text;

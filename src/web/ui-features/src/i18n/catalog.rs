@@ -20,6 +20,16 @@ ui_base::texts! {
             0 => "没有找到。请换个说法，或者只粘贴报错的那一句。".to_owned(),
             _ => format!("{count} 条结果"),
         };
+    /// Takes the number of results.
+    unknown_error: fn(usize) -> String =
+        |count| match count {
+            0 => "This error is not in the catalog.".to_owned(),
+            _ => "This error is not in the catalog. These results only share words with it.".to_owned(),
+        },
+        |count| match count {
+            0 => "没有收录这条报错。".to_owned(),
+            _ => "没有收录这条报错。以下结果只是用词相近。".to_owned(),
+        };
     unavailable: &'static str =
         "Couldn't load the search index. Check your connection, then retype your search.",
         "无法加载搜索索引。请检查网络，然后重新输入。";

@@ -17,7 +17,11 @@ use crate::{
         session_local::SessionLocal,
     },
 };
-use lesson::{Answer, Hit, errors::KnownError, parse_answers, search};
+use lesson::{
+    Answer, Hit,
+    errors::{KnownError, is_unknown_error},
+    parse_answers, search,
+};
 use session::task::TaskKind;
 use ui_base::{
     assets,
@@ -94,6 +98,8 @@ pub(super) struct Search {
     pub(super) query: UseStateHandle<AttrValue>,
     /// `None` while the box is empty, or the index has not arrived.
     pub(super) results: Option<Vec<SearchResult>>,
+    /// Whether the text is an error message that the catalog lacks.
+    is_unknown_error: bool,
     /// Whether the index could not be fetched.
     pub(super) has_failed: bool,
 }
@@ -133,6 +139,9 @@ pub(super) fn use_search(context: &Context) -> Search {
         .filter(|_| !query.trim().is_empty())
         .map(|corpus| corpus.search(&query));
     Search {
+        is_unknown_error: corpus
+            .as_ref()
+            .is_some_and(|corpus| is_unknown_error(&corpus.errors, &query)),
         query,
         results,
         has_failed: *has_failed,
@@ -176,9 +185,14 @@ pub(super) fn render_search_box(catalog: &Catalog<'_>) -> Html {
 }
 
 pub(super) fn render_search_results(catalog: &Catalog<'_>, found: &[SearchResult]) -> Html {
+    let strings = catalog.words.catalog();
+    let summary = match catalog.search.is_unknown_error {
+        true => (strings.unknown_error)(found.len()),
+        false => (strings.results)(found.len()),
+    };
     html! {
         <div class="catalog__results" data-testid="found">
-            <p class="page__section inline card__title" role="status" aria-live="off">{ announce::render_text_and_read_aloud((catalog.words.catalog().results)(found.len())) }</p>
+            <p class="page__section inline card__title" role="status" aria-live="off">{ announce::render_text_and_read_aloud(summary) }</p>
             <ul class="stack">{ for found.iter().filter_map(|found| render_search_result(catalog, found)) }</ul>
         </div>
     }
