@@ -190,3 +190,14 @@ fn events_drawn_as_delivered_are_the_ones_that_the_watcher_printed() {
         }
     }
 }
+
+#[test]
+fn closing_an_expired_session_does_not_hide_the_failed_comparison() {
+    let lesson = super::player::load_lesson("lock.story");
+    let session = session::play::open_at_step(&lesson, 6).expect("the lesson opens");
+    let failed = RequestOutcome::Branch {
+        succeeded: false,
+        has_changes: false,
+    };
+    assert_eq!(session.latest_outcome(), Some(failed));
+}

@@ -14,7 +14,7 @@ use crate::{
 use etcd::api::{Error, KeyValue, RangeResponse, Request, Response};
 use forms::ClientRequest;
 use sim::{Owner, Trail};
-use units::{Index, NodeId, Term};
+use units::{Index, LeaseId, NodeId, Term};
 
 /// More log entries than any diagram shows.
 pub(crate) const ENTRIES_MAX: usize = 64;
@@ -90,9 +90,28 @@ impl Scene {
             let outcomes = self.outcomes_mut();
             (outcomes.read, outcomes.stale_read) = (None, None);
         }
-        if is_write(request) {
+        if is_write(request) && !self.is_cleanup_after_failed_comparison(request) {
             self.outcomes_mut().write = None;
         }
+    }
+
+    /// Returns whether the request revokes a lease that is gone, right after a transaction's comparison
+    /// failed. A client that has lost its lock does this as it closes its session. Its error would hide why the
+    /// write failed.
+    fn is_cleanup_after_failed_comparison(&self, request: &ClientRequest) -> bool {
+        let ClientRequest::Call(Request::LeaseRevoke(revoke)) = request else {
+            return false;
+        };
+        matches!(
+            self.outcomes.write,
+            Some((
+                _,
+                RequestOutcome::Branch {
+                    succeeded: false,
+                    ..
+                }
+            ))
+        ) && newest_state(self).is_some_and(|state| state.lessor.get(LeaseId(revoke.id)).is_none())
     }
 
     pub(crate) fn record_outcome(&mut self, run: u64, call: u32, result: &Result<Response, Error>) {
@@ -105,6 +124,9 @@ impl Scene {
             .map(|node| MemberLog::new(node).applied_index());
         let applied = applied.max().unwrap_or_default();
         if is_write(&exchange.request) {
+            let is_cleanup = self.is_cleanup_after_failed_comparison(&exchange.request)
+                && result.is_err()
+                && exchange.source_line > 0;
             // An older trail belongs to an earlier command of the same line.
             let trail = self.world.request_trail_of_call(Owner(run), call);
             let trail = trail.filter(|trail| trail.named >= exchange.sent_at);
@@ -117,7 +139,9 @@ impl Scene {
                 outcomes.by_entry.truncate(ENTRIES_MAX);
                 outcomes.by_entry.insert(0, (entry, outcome.clone()));
             }
-            outcomes.write = Some((entry.map_or(applied, |(_, index)| index), outcome));
+            if !is_cleanup {
+                outcomes.write = Some((entry.map_or(applied, |(_, index)| index), outcome));
+            }
         } else if let Ok(Response::Range(range)) = result
             && self.has_command_argument(run, "get")
         {
