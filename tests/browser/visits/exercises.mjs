@@ -105,12 +105,12 @@ async function partialWork(browser, base) {
   await user.page.keyboard.type("\nput other 1\n\n\n");
   await user.page.locator(".terminal").getByText("SUCCESS", { exact: true }).waitFor();
   await user.enter(
-    "etcdctl lease grant 99 && for key in addr load; do etcdctl put api/$key 1 --lease=${LEASE}; done",
+    "etcdctl lease grant 30 && for key in addr load; do etcdctl put api/$key 1 --lease=${LEASE}; done",
     "OK",
   );
   await user.page.locator(".task-goals [data-met=true]").waitFor();
   const [row] = await collect(user, base, { file: await handIn(user, "Ada") });
-  assert.match(row, /0\/1✓ Both keys get a lease✗ Both keys expire/);
+  assert.match(row, /0\/1✓ Both keys get a short lease✗ Both keys expire/);
   await user.leave();
 }
 

@@ -138,7 +138,7 @@ async function promptInView(browser, base) {
 async function article(browser, base) {
   const page = await browser.newPage();
   await page.goto(new URL("lessons/core-keys.en.html", base).href);
-  const solution = page.getByText("is what protects user 10");
+  const solution = page.getByText("spares user 10");
   assert.ok(await page.locator(".task").getByText("User 1’s keys are gone").isVisible());
   assert.ok(!(await solution.isVisible()));
   await page.getByText("Show a solution").click();

@@ -302,12 +302,34 @@ fn deleting_required_keys_is_reported_as_harm() {
         );
         let lost = |harm: &Harm| matches!(harm, Harm::Keys(..));
         ok_or_challenge_result(!deleted.solved && deleted.harm.iter().any(lost), deleted)?;
-        // Deleting the key that filled the database is allowed.
+        // The key that filled the database counts too.
         let largest = "etcdctl get / --prefix --keys-only | grep log";
         run_command(&mut another, &format!("etcdctl del $({largest})"));
-        let solved = run_commands_and_evaluate(&mut another, &task.solution());
-        ok_or_challenge_result(is_solved_in_time_without_harm(&solved), solved)
+        let result = run_commands_and_evaluate(&mut another, &task.solution());
+        ok_or_challenge_result(!result.solved && result.harm.iter().any(lost), result)
     });
+}
+
+#[test]
+fn rewinding_into_the_setup_solves_no_challenge() {
+    for kind in TaskKind::ALL {
+        let task = Task { kind, seed: 1 };
+        let database = task.database_file_name().map(load_course_database);
+        let mut session = task.open(database).expect("the challenge opens");
+        let opened = Session::with_ready_cluster(session.world().config().clone());
+        session
+            .seek(Seek::At(opened.position()))
+            .expect("the setup is in the history");
+        assert!(!challenge_result(&session).solved, "{task}");
+        session
+            .navigate(Navigation::Fork { name: None })
+            .expect("a branch can be created");
+        let result = run_commands_and_evaluate(&mut session, &["sleep 35"]);
+        assert!(
+            result.open[0].en.contains("the start of the challenge"),
+            "{task}"
+        );
+    }
 }
 
 /// Runs `--force-new-cluster` on the running member with the shortest log. The challenge must

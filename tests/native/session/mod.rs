@@ -1,6 +1,7 @@
 //! Tests for `Session` through its public API: they apply inputs, and check the resulting views
 //! and command reports.
 
+mod attempts;
 mod auto_compaction;
 mod bash_scripts;
 mod challenges;

@@ -4,19 +4,28 @@ use super::LessonErrorKind;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HistoryCondition {
-    /// The key was written or deleted.
+    /// A key that matches this pattern was written or deleted.
     Changed(String),
+    /// A client deleted the key, or revoked its lease. An expiry does not count.
+    Erased(String),
+    /// The key's first change was made by a client, and not by the expiry of its lease.
+    Preempted(String),
+    /// After some revision, one of these keys existed and another did not.
+    Split(Vec<String>),
+    /// Some revision changed the sum of these keys' values, or left one without a number.
+    Unbalanced(Vec<String>),
+    /// The key has, or was deleted with, a lease whose TTL is above this many seconds.
+    LongLease(String, i64),
     /// The latest changes of these keys are in one revision.
     Together(Vec<String>),
     /// Some revision changed one of these keys, but not all of them.
     Apart(Vec<String>),
-    /// The key's latest change was made by a transaction that would not have made it if one of the
-    /// `fields` of the key `by` had changed first.
-    Guarded {
-        key: String,
-        by: String,
-        fields: Vec<Field>,
-    },
+    /// The key's latest change was guarded.
+    Guarded(Guard),
+    /// A client made a change of the key that was not guarded.
+    Unguarded(Guard),
+    /// A client changed the first key while the second key, a lock, was missing or as the setup left it.
+    Unlocked(String, String),
     /// The second key's latest change is no earlier than the first key's.
     Ordered(String, String),
     /// A client changed the key in a way that could have overwritten another client's put.
@@ -25,11 +34,11 @@ pub enum HistoryCondition {
     Endpoints(String, usize),
     /// A Go program made the key's latest change.
     FromGo(String),
-    /// A Go program has kept the key's lease alive for longer than its TTL since the key was written.
+    /// The Go program that wrote the key has kept it alive, without a gap, for longer than its lease's TTL.
     KeptAlive(String),
     /// The key's latest change took effect, although its client got an error.
     Unacknowledged(String),
-    /// The member won the latest election, and everyone who voted for it had an older log.
+    /// The member won the latest election, and every other member that could have won had an older log.
     Unrivaled(String),
     /// A put of a key that matches this pattern was committed.
     Committed(String),
@@ -41,6 +50,15 @@ pub enum HistoryCondition {
     Trespassed(String, String),
     /// There has been no command, fault or repair for this many seconds.
     Calm(u64),
+}
+
+/// A change of `key` is guarded if its transaction would not have made it had one of the `fields` of the key
+/// `by` changed first.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Guard {
+    pub key: String,
+    pub by: String,
+    pub fields: Vec<Field>,
 }
 
 /// What a transaction can compare, named as in `etcdctl txn`.
@@ -68,8 +86,26 @@ impl HistoryCondition {
             "together" => (several.map(Self::Together), "together KEY KEY"),
             "apart" => (several.map(Self::Apart), "apart KEY KEY"),
             "guarded" => (
-                parse_guard(arguments),
+                parse_guard(arguments).map(Self::Guarded),
                 "guarded KEY by KEY mod (one or more of: value, version, create, mod, lease)",
+            ),
+            "unguarded" => (
+                parse_guard(arguments).map(Self::Unguarded),
+                "unguarded KEY by KEY mod (one or more of: value, version, create, mod, lease)",
+            ),
+            "unlocked" => (
+                pair.map(|[key, lock]| Self::Unlocked(key.to_owned(), lock.to_owned())),
+                "unlocked KEY LOCK",
+            ),
+            "erased" => (only.map(Self::Erased), "erased KEY"),
+            "preempted" => (only.map(Self::Preempted), "preempted KEY"),
+            "split" => (several.map(Self::Split), "split KEY KEY"),
+            "unbalanced" => (several.map(Self::Unbalanced), "unbalanced KEY KEY"),
+            "long-lease" => (
+                pair.and_then(|[key, seconds]| {
+                    Some(Self::LongLease(key.to_owned(), seconds.parse().ok()?))
+                }),
+                "long-lease KEY 30",
             ),
             "ordered" => (
                 pair.map(|[first, second]| Self::Ordered(first.to_owned(), second.to_owned())),
@@ -104,7 +140,7 @@ impl HistoryCondition {
     }
 }
 
-fn parse_guard(arguments: &[&str]) -> Option<HistoryCondition> {
+fn parse_guard(arguments: &[&str]) -> Option<Guard> {
     let [key, "by", by, names @ ..] = arguments else {
         return None;
     };
@@ -119,7 +155,7 @@ fn parse_guard(arguments: &[&str]) -> Option<HistoryCondition> {
             _ => return None,
         });
     }
-    (!fields.is_empty()).then(|| HistoryCondition::Guarded {
+    (!fields.is_empty()).then(|| Guard {
         key: (*key).to_owned(),
         by: (*by).to_owned(),
         fields,

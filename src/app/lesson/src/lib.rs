@@ -37,7 +37,7 @@ pub use door::Door;
 pub use error::{LessonError, LessonErrorKind, SourceLine};
 pub use expect::{Expect, Hop};
 pub use figure::Figure;
-pub use history::{Field, HistoryCondition};
+pub use history::{Field, Guard, HistoryCondition};
 pub use model::{
     CaptionCondition, Choice, Database, LEASE, Lesson, LessonLine, Question, Reference, Step, Text,
     matches_command,

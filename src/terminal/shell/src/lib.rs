@@ -61,6 +61,8 @@ pub struct Sender {
     pub sends_typed_request: bool,
     pub has_endpoints_flag: bool,
     pub is_go_program: bool,
+    /// Tells apart the jobs of one command line.
+    pub process: u32,
 }
 
 /// The program that a job runs, with its current state.
@@ -287,7 +289,7 @@ impl Job {
             && self.running.runs_until_interrupted()
     }
 
-    fn sender(&self) -> Sender {
+    fn sender(&self, process: u32) -> Sender {
         use ctl::CommandState::{Txn, Unary};
         Sender {
             sends_typed_request: matches!(
@@ -296,6 +298,7 @@ impl Job {
             ),
             has_endpoints_flag: self.context.has_endpoints_flag(),
             is_go_program: self.go_program().is_some(),
+            process,
         }
     }
 

@@ -153,6 +153,12 @@ fn can_be_kept(condition: &Expect) -> bool {
                 HistoryCondition::Changed(_)
                     | HistoryCondition::Apart(_)
                     | HistoryCondition::Blind(_)
+                    | HistoryCondition::Erased(_)
+                    | HistoryCondition::Preempted(_)
+                    | HistoryCondition::Split(_)
+                    | HistoryCondition::Unbalanced(_)
+                    | HistoryCondition::Unguarded(_)
+                    | HistoryCondition::Unlocked(..)
             ),
             Expect::There { .. }
             | Expect::State(_)

@@ -2,10 +2,23 @@
 
 use super::{Kubelet, MANIFEST_DIR, member::data_dir_from_flags};
 use crate::task::UnmetGoal;
+use units::{Entry, Files};
 
 impl Kubelet {
     pub(crate) const fn started_empty(&self) -> bool {
         self.started_empty
+    }
+
+    /// Returns whether a Pod runs `program`, and is not about to be stopped because its manifest has changed.
+    pub(crate) fn is_running(&self, program: &str, files: &Files) -> bool {
+        self.pods.iter().any(|pod| {
+            let manifest = files.entry(format!("{MANIFEST_DIR}/{}", pod.file).as_bytes());
+            let mut containers = pod.manifest.containers.iter().zip(&pod.containers);
+            matches!(manifest, Ok(Entry::File(text)) if text == pod.text)
+                && containers.any(|(spec, container)| {
+                    spec.executable_name() == program && container.current_run().is_some()
+                })
+        })
     }
 
     /// Returns the problems that can keep etcd's Pod from running: manifests that can't be parsed,

@@ -62,6 +62,8 @@ pub(crate) enum Discarded {
     Requests,
     Votes,
     RedisKeys,
+    /// The store that the task began with.
+    Data,
 }
 
 impl Discarded {
@@ -76,6 +78,7 @@ impl Discarded {
                 "only the last 256 votes and other decisions are kept",
                 "只会保留最近 256 次投票等决策",
             ),
+            Self::Data => ("the cluster’s data was replaced", "集群的数据已被替换"),
             Self::RedisKeys => (
                 "only 100 Redis keys are tracked",
                 "只会跟踪 100 个 Redis key",

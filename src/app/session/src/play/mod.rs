@@ -14,6 +14,7 @@ mod detour;
 mod draft;
 mod expectations;
 mod highlights;
+mod hindsight;
 mod history;
 mod hops;
 pub mod narration;

@@ -3,12 +3,20 @@
 //! The setup ends with an input that writes [`START_FILE`]. The start of a task therefore
 //! survives in every format that stores a session, and no command can change it.
 
-use super::{are_met, expectations::evaluate, has_happened, progress::run_setup};
-use crate::{Input, Position, Refusal, Session, analysis::newest_state};
+use super::{
+    are_met,
+    expectations::{Discarded, evaluate},
+    has_happened,
+    progress::run_setup,
+};
+use crate::{Input, Position, Refusal, Seek, Session, analysis::newest_state};
 use lesson::{Expect, Step, Task, Text, stored::current_task_step};
 
 /// Holds the index of the task's step, and the store's revision after the setup.
 const START_FILE: &str = ".lesson-task";
+
+/// The most restores and wiped disks that an attempt is checked across. Each costs two replays.
+const MAX_DATA_REPLACEMENTS: usize = 16;
 
 #[derive(Clone, Copy)]
 pub(super) struct TaskStart {
@@ -129,18 +137,48 @@ pub fn has_been_kept(session: &Session, condition: &Expect) -> bool {
     }
 }
 
+/// Returns the moments before and after each time that the store's history may have been replaced, or `None`
+/// if they are not available.
+fn moments_around_replacements(session: &Session, start: Position) -> Option<Vec<Session>> {
+    let replacements = || {
+        let all = session.data_replacements(start.stamp.time);
+        all.filter(|at| *at > start)
+    };
+    if replacements().count() > MAX_DATA_REPLACEMENTS {
+        return None;
+    }
+    let mut moments = Vec::new();
+    for at in replacements() {
+        if at.stamp.time > start.stamp.time {
+            moments.push(session.just_before(at.stamp.time)?);
+        }
+        let mut after = session.clone();
+        after.seek(Seek::At(at)).ok()?;
+        moments.push(after);
+    }
+    Some(moments)
+}
+
 /// Returns `None` unless `step` is a task, and the session is in it.
 pub fn task_status(session: &Session, step: &Step) -> Option<TaskStatus> {
     let task = step.task.as_ref()?;
-    task_start(session).filter(|start| start.step == task.step)?;
+    let start = task_start(session).filter(|start| start.step == task.step)?;
+    let earlier = match task.rules.is_empty() {
+        true => Some(Vec::new()),
+        false => moments_around_replacements(session, start.position),
+    };
+    let moments = || std::iter::once(session).chain(earlier.iter().flatten());
     let discarded = |condition| evaluate(session, condition).err();
     let broken = task.rules.iter().find(|rule| {
-        !has_been_kept(session, &rule.condition) && discarded(&rule.condition).is_none()
+        moments().any(|moment| {
+            !has_been_kept(moment, &rule.condition) && evaluate(moment, &rule.condition).is_ok()
+        })
     });
     let unknown_rule = task
         .rules
         .iter()
-        .find_map(|rule| discarded(&rule.condition));
+        .find_map(|rule| moments().find_map(|moment| evaluate(moment, &rule.condition).err()))
+        .or(earlier.is_none().then_some(Discarded::Data));
     let unknown = unknown_rule.or_else(|| step.expects.iter().find_map(discarded));
     let has_moves = !task_moves(session).is_empty();
     let has_missed = (task.puzzle.is_some() || has_moves && !session.has_work_in_progress())

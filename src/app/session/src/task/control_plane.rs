@@ -1,15 +1,19 @@
 //! The backup challenge on a control plane node. A Kubernetes object was deleted after the last
 //! backup. The user must save a snapshot of the current data and then restore the earlier snapshot.
 
-use super::{DATABASE_FILE, Task, UnmetGoal, plan::random_index};
-use crate::kubelet::Kubelet;
+use super::{
+    DATABASE_FILE, START_TIME, Task, UnmetGoal,
+    lost_keys::{has_value, permanent_pairs},
+    plan::random_index,
+};
+use crate::{Seek, Session, kubelet::Kubelet, view::FaultEvent};
 use bytes::Bytes;
 use etcd::{
     State,
     backend::{Restore, Snapshot},
 };
 use lesson::{Database, Lesson, LessonLine};
-use units::{Files, Rng};
+use units::{Entry, Rng};
 
 /// The Kubernetes objects that the challenge may delete, as (display name, etcd key) pairs.
 const OBJECTS: [(&str, &str); 4] = [
@@ -115,45 +119,92 @@ impl BackupPlan {
         ]
     }
 
+    /// Returns whether `state` has the object as it was before its deletion. A put would give it another
+    /// create revision. `initial` is the state at the start of the challenge.
+    pub(super) fn is_restored(self, initial: &State, state: &State) -> bool {
+        let key = self.object.1.as_bytes();
+        let mut changes = initial.store.changes_newest_first(key, u64::MAX);
+        let original = changes.find(|change| !change.is_tombstone());
+        let original = original.map(|change| change.to_key_version());
+        original
+            .zip(state.store.get(key))
+            .is_some_and(|(original, pair)| {
+                pair.value == original.value
+                    && pair.create_revision.cast_unsigned() == original.create
+                    && pair.lease == original.lease.0
+            })
+    }
+
     /// Returns the goals that are not met yet, based on the node's files and on etcd's data.
     pub(super) fn unmet_goals(
         self,
-        files: &Files,
+        session: &Session,
+        initial: &State,
         state: &State,
-        kubelet: Option<&Kubelet>,
     ) -> Vec<UnmetGoal> {
-        let (name, key) = self.object;
+        let (kubelet, files) = (session.scene.kubelet.as_deref(), session.files());
         let mut unmet = Vec::new();
-        if state.store.revision() < MIN_POPULATED_REVISION {
-            let cause = kubelet.and_then(Kubelet::empty_data_dir_cause);
-            unmet.push(cause.unwrap_or_else(|| UnmetGoal::Gone(name.to_owned())));
-        } else if state.store.get(key.as_bytes()).is_none() {
-            unmet.push(UnmetGoal::Gone(name.to_owned()));
+        if !self.is_restored(initial, state) {
+            let is_empty = state.store.revision() < MIN_POPULATED_REVISION;
+            let cause = kubelet
+                .filter(|_| is_empty)
+                .and_then(Kubelet::empty_data_dir_cause);
+            unmet.push(cause.unwrap_or_else(|| UnmetGoal::Gone(self.object.0.to_owned())));
+        }
+        for pod in STATIC_PODS {
+            if !kubelet.is_some_and(|kubelet| kubelet.is_running(pod, files)) {
+                let path = format!("{MANIFEST_DIRECTORY}/{pod}.yaml");
+                unmet.push(match files.exists(path.as_bytes()) {
+                    true => UnmetGoal::PodDown(pod),
+                    false => UnmetGoal::Manifest(path),
+                });
+            }
         }
         if !unmet.is_empty() {
             unmet.extend(kubelet.map(Kubelet::problems).unwrap_or_default());
         }
-        let new_snapshot = files.read(self.new_snapshot.as_bytes()).ok();
-        match new_snapshot.and_then(|file| snapshot_has_key(file, key)) {
-            None => unmet.push(UnmetGoal::NoBackup(self.new_snapshot.to_owned())),
-            Some(true) => unmet.push(UnmetGoal::LateBackup(self.new_snapshot.to_owned())),
-            Some(false) => {}
-        }
-        let manifests = STATIC_PODS.map(|pod| format!("{MANIFEST_DIRECTORY}/{pod}.yaml"));
-        let missing = manifests
-            .into_iter()
-            .filter(|path| files.read(path.as_bytes()).is_err());
-        unmet.extend(missing.map(UnmetGoal::Manifest));
+        unmet.extend(self.unmet_backup_goal(session, initial));
         unmet
     }
+
+    fn unmet_backup_goal(self, session: &Session, initial: &State) -> Option<UnmetGoal> {
+        let path = self.new_snapshot.to_owned();
+        let file = session.files().read(path.as_bytes()).ok();
+        let Some((saved, file)) = file.clone().and_then(read_snapshot).zip(file) else {
+            return Some(UnmetGoal::NoBackup(path));
+        };
+        if self.is_restored(initial, &saved) {
+            Some(UnmetGoal::LateBackup(path))
+        } else if !permanent_pairs(initial).all(|pair| has_value(&saved, &pair)) {
+            Some(UnmetGoal::IncompleteBackup(path))
+        } else {
+            (!existed_before_restore(session, &file)).then_some(UnmetGoal::LateBackup(path))
+        }
+    }
+}
+
+/// Returns whether some file had these contents before etcd first started on other data. The user may have
+/// moved the file since.
+fn existed_before_restore(session: &Session, contents: &Bytes) -> bool {
+    let mut faults = session.faults_since(START_TIME);
+    let Some((at, _)) = faults.find(|(_, fault)| matches!(fault, FaultEvent::Booted(_))) else {
+        return true;
+    };
+    // A command line can save and restore at one instant, so look at the files just after the restore.
+    let mut then = session.clone();
+    then.seek(Seek::At(at)).is_ok()
+        && then.files().list_recursive(b"/").iter().any(|path| {
+            let entry = then.files().entry(&[b"/", &path[..]].concat());
+            matches!(entry, Ok(Entry::File(file)) if file == *contents)
+        })
 }
 
 /// A store whose revision is below this value is considered empty. Kubernetes has written more
 /// revisions than this before the challenge starts.
 const MIN_POPULATED_REVISION: u64 = 500;
 
-/// Returns whether a snapshot file contains the key, or `None` if the file is not a valid snapshot.
-fn snapshot_has_key(file: Bytes, key: &str) -> Option<bool> {
+/// Returns `None` if the file is not a valid snapshot.
+fn read_snapshot(file: Bytes) -> Option<State> {
     let plan = Restore {
         name: String::new(),
         members: vec![("any".to_owned(), vec!["http://localhost:2380".to_owned()])],
@@ -162,6 +213,5 @@ fn snapshot_has_key(file: Bytes, key: &str) -> Option<bool> {
     };
     let boots =
         Snapshot::read(file).and_then(|snapshot| snapshot.into_member_boot_states(&plan, 0));
-    let boot = boots.ok()?.pop()?;
-    Some(boot.state.store.get(key.as_bytes()).is_some())
+    Some(boots.ok()?.pop()?.state)
 }

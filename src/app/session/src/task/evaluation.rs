@@ -2,11 +2,16 @@
 //! produced them. Goals for the cluster are conditions of the lesson format, which `play` evaluates.
 //! This module describes the unmet ones, and checks what depends on the challenge's generated plan.
 
-use super::{Harm, START_TIME, Task, TaskKind, Text, UnmetGoal, plan::Plan, to_bilingual_text};
-use crate::{Session, kubelet::Kubelet, play};
+use super::{
+    Harm, START_TIME, Task, TaskKind, Text, UnmetGoal,
+    lost_keys::find_lost_keys,
+    plan::{Plan, member_name},
+    to_bilingual_text,
+};
+use crate::{Session, analysis::newest_state, kubelet::Kubelet, play, view::FaultEvent};
 use etcd::State;
 use lesson::{Expect, StateCondition};
-use sim::{Delay, MembershipState, Node};
+use sim::{Delay, MachineFault, MembershipState, Node, Power};
 use units::{Micros, NodeId};
 
 /// The result of a challenge at one point in time.
@@ -26,16 +31,18 @@ pub struct TaskResult {
 
 impl TaskResult {
     pub(super) fn evaluate(session: &Session, task: Task) -> Self {
-        let evaluator = Evaluator {
-            session,
-            plan: Plan::generate(task),
+        let (open, harm) = match Evaluator::new(session, Plan::generate(task)) {
+            Some(evaluator) => {
+                let harm = evaluator.avoidable_damage();
+                (evaluator.unmet_goals(&harm), harm)
+            }
+            None => (vec![UnmetGoal::NoStart], Vec::new()),
         };
-        let open = evaluator.unmet_goals();
         let taken = session.now().since(START_TIME);
         Self {
             solved: open.is_empty(),
             open: open.iter().map(to_bilingual_text).collect(),
-            harm: evaluator.avoidable_damage(),
+            harm,
             taken,
             in_time: taken <= Micros::from_secs(60 * task.time_limit_minutes()),
         }
@@ -46,9 +53,46 @@ impl TaskResult {
 struct Evaluator<'a> {
     session: &'a Session,
     plan: Plan,
+    /// The newest state of any member when the challenge started.
+    initial: State,
 }
 
-impl Evaluator<'_> {
+/// Returns whether the cluster is broken as planned. It is not if the user rewound into the setup.
+fn is_set_up(start: &Session, plan: &Plan) -> bool {
+    let node = |index: &usize| start.world().node(*index);
+    let is_broken = |node: &Node| match plan.task.kind {
+        TaskKind::Slow => is_slow(node),
+        TaskKind::Damaged => node.disk().is_damaged(),
+        _ => node.disk().is_wiped(),
+    };
+    let is_down = |node: &Node| node.power() == Power::Down;
+    let Some(state) = newest_state(&start.scene) else {
+        return false;
+    };
+    let has_key = |key: &str| state.store.get(key.as_bytes()).is_some();
+    (plan.broken_members.iter()).all(|index| node(index).is_some_and(is_broken))
+        && (plan.stopped.iter()).all(|index| node(index).is_some_and(is_down))
+        && plan.key_values.iter().all(|(key, _)| has_key(key))
+        && (plan.task.kind != TaskKind::Full || start.health().alarm.is_some())
+        && (plan.task.kind != TaskKind::Backup || !has_key(plan.backup.object.1))
+}
+
+fn is_slow(node: &Node) -> bool {
+    node.disk().extra_delay() != Delay::default()
+}
+
+impl<'a> Evaluator<'a> {
+    /// Returns `None` unless the challenge's start is in the session's past.
+    fn new(session: &'a Session, plan: Plan) -> Option<Self> {
+        let start = session.just_before(START_TIME)?;
+        let initial = newest_state(&start.scene)?.clone();
+        (session.now() >= START_TIME && is_set_up(&start, &plan)).then_some(Self {
+            session,
+            plan,
+            initial,
+        })
+    }
+
     fn holds(&self, condition: StateCondition) -> bool {
         play::has_happened(self.session, &Expect::State(condition))
     }
@@ -67,7 +111,7 @@ impl Evaluator<'_> {
         self.leader().map(Node::state)
     }
 
-    fn unmet_goals(&self) -> Vec<UnmetGoal> {
+    fn unmet_goals(&self, harm: &[Harm]) -> Vec<UnmetGoal> {
         let (Some(leader), true) = (self.leader(), self.holds(StateCondition::Quorum)) else {
             let mut unmet = vec![UnmetGoal::NoLeader];
             unmet.extend(self.kubelet().map(Kubelet::problems).unwrap_or_default());
@@ -90,10 +134,20 @@ impl Evaluator<'_> {
         if self.holds(StateCondition::Alarm) {
             unmet.push(UnmetGoal::Alarm);
         }
+        if harm.iter().any(|harm| matches!(harm, Harm::Keys(..))) {
+            unmet.push(UnmetGoal::LostKeys);
+        }
+        let mut faults = self.session.faults_since(Micros::ZERO);
+        if faults.any(|(_, fault)| matches!(fault, FaultEvent::Rule { .. })) {
+            unmet.push(UnmetGoal::RuleDisabled);
+        }
         match self.plan.task.kind {
             TaskKind::Backup => {
-                let files = self.session.files();
-                unmet.extend(self.plan.backup.unmet_goals(files, state, self.kubelet()));
+                unmet.extend(
+                    self.plan
+                        .backup
+                        .unmet_goals(self.session, &self.initial, state),
+                );
             }
             TaskKind::Full if self.holds(StateCondition::DatabaseAbove(self.plan.quota.0 / 2)) => {
                 unmet.extend(self.unmet_database_size_goals());
@@ -129,19 +183,52 @@ impl Evaluator<'_> {
     }
 
     fn unmet_latency_goals(&self, leader: &Node) -> Vec<UnmetGoal> {
-        let is_slow = |node: &Node| node.disk().extra_delay() != Delay::default();
-        let original_ids = self.session.world().config().member_ids();
-        let broken = self.plan.broken_members.iter();
-        let broken = broken.filter_map(|index| self.session.world().node(*index));
-        let sped_up =
-            broken.filter(|node| !is_slow(node) && original_ids.contains(&node.identity().id));
-        let mut unmet: Vec<UnmetGoal> = sped_up
-            .map(|node| UnmetGoal::Mended(node.member().name.clone()))
-            .collect();
-        if self.holds(StateCondition::SlowLeader) {
+        let world = self.session.world();
+        let mut unmet = Vec::new();
+        for &index in &self.plan.broken_members {
+            let name = member_name(index);
+            let is_in_use = |node: &Node| node.is_member() && is_slow(node);
+            if self.was_sped_up(&name) {
+                unmet.push(UnmetGoal::Mended(name));
+            } else if !world.node(index).is_some_and(is_in_use) {
+                unmet.push(UnmetGoal::ReplacedDisk(name));
+            }
+        }
+        if is_slow(leader) {
             unmet.push(UnmetGoal::SlowLeader(leader.member().name.clone()));
+        } else if !self.has_fast_quorum(leader) {
+            unmet.push(UnmetGoal::SlowQuorum);
         }
         unmet
+    }
+
+    fn was_sped_up(&self, name: &str) -> bool {
+        let mut faults = self.session.faults_since(START_TIME);
+        faults.any(|(_, fault)| match fault {
+            FaultEvent::EverythingHealed => true,
+            FaultEvent::Machine(member, MachineFault::Heal) => member == name,
+            FaultEvent::Machine(member, MachineFault::SlowDisk(delay)) => {
+                member == name && delay.base < Micros::from_ms(self.plan.slow_ms)
+            }
+            _ => false,
+        })
+    }
+
+    /// Returns whether the leader can commit without waiting for a slow disk or a slow link.
+    fn has_fast_quorum(&self, leader: &Node) -> bool {
+        let world = self.session.world();
+        let leader_index = world.member_index(leader.identity().id);
+        let has_slow_link = |index: usize| {
+            world.links().any(|(from, to, link)| {
+                [(from, to), (to, from)].contains(&(index, leader_index.unwrap_or(index)))
+                    && (link.delay != Delay::default() || link.loss_ppm > 0)
+            })
+        };
+        let voters = leader.state().configuration().voters();
+        let indexes = voters.iter().filter_map(|id| world.member_index(*id));
+        let fast = indexes
+            .filter(|&index| !has_slow_link(index) && !world.node(index).is_none_or(is_slow));
+        fast.count() > voters.len() / 2
     }
 
     fn avoidable_damage(&self) -> Vec<Harm> {
@@ -158,14 +245,14 @@ impl Evaluator<'_> {
         all.chain(leaderless).collect()
     }
 
-    /// Returns a `Harm` that reports the challenge's initial keys that are missing from the
-    /// leader's store, or `None` if no keys are missing.
     fn harm_from_lost_keys(&self) -> Option<Harm> {
-        let store = &self.leader_state()?.store;
-        let pairs = self.plan.key_values.iter();
-        let mut lost = pairs.filter(|(key, _)| store.get(key.as_bytes()).is_none());
-        let (first, _) = lost.next()?;
-        Some(Harm::Keys(1 + lost.count(), first.clone()))
+        let (kind, state) = (self.plan.task.kind, self.leader_state()?);
+        // Until the restore, the backup challenge's store may well be empty.
+        if kind == TaskKind::Backup && !self.plan.backup.is_restored(&self.initial, state) {
+            return None;
+        }
+        let lost = find_lost_keys(self.session, kind, &self.initial, state);
+        Some(Harm::Keys(lost.len(), lost.first()?.clone()))
     }
 
     /// Returns a `Harm` for each member that the user removed although its data was intact.
@@ -182,7 +269,7 @@ impl Evaluator<'_> {
         let indexes = (0..ids.len()).filter(is_good);
         let removed = indexes.filter(|index| state.removed.contains(&ids[*index]));
         removed
-            .map(|index| Harm::Removed(super::plan::member_name(index)))
+            .map(|index| Harm::Removed(member_name(index)))
             .collect()
     }
 

@@ -40,10 +40,10 @@ sentences! {
          且不丢失任何 key。";
     Slow(ms: u64, members: usize, several: bool)
         "Write latency is {ms} ms higher than normal because {several|one disk is|two disks are} \
-         slow. No replacement disks are available until tomorrow. Make writes fast again, and \
-         keep all {members} members running.",
+         slow. No replacement disks are available until tomorrow. Make writes fast again. \
+         When you finish, all {members} members must be running.",
         "有{several|一|两}块磁盘变慢，导致写入延迟增加了 {ms} 毫秒。磁盘明天才能更换。\
-         请让写入延迟恢复正常，并保持 {members} 个成员全部运行。";
+         请让写入延迟恢复正常。完成后，{members} 个成员都必须正常运行。";
 }
 
 sentences! {
@@ -51,6 +51,16 @@ sentences! {
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub enum UnmetGoal;
 
+    /// The playhead is before the start, or the user has changed the setup.
+    NoStart
+        "this history doesn't contain the start of the challenge, so open the challenge again",
+        "这段历史里没有挑战的起点，请重新打开挑战";
+    LostKeys
+        "keys were deleted, overwritten or left behind, so try again without losing any",
+        "有 key 被删除、覆盖或遗漏，请再试一次，不要丢失任何 key";
+    RuleDisabled
+        "a Raft rule was disabled with `sim rule`, which is impossible in real etcd, so try again",
+        "用 `sim rule` 禁用过 Raft 规则，真实的 etcd 做不到这一点，请再试一次";
     NoLeader "there is no leader, so the cluster can't accept writes", "没有 Leader，集群无法写入";
     Ails(name: String, what: MemberCondition) "`{name}` is {what}", "`{name}` {what}";
     /// The cluster has the wrong number of voting members. Holds the actual and the required
@@ -64,6 +74,10 @@ sentences! {
     LateBackup(file: String)
         "`{file}` was saved after the restore, but must be saved before it",
         "`{file}` 是在恢复之后保存的，应在恢复之前保存";
+    IncompleteBackup(file: String)
+        "`{file}` lacks data that etcd held at the start",
+        "`{file}` 缺少挑战开始时 etcd 中的数据";
+    PodDown(name: &'static str) "the Pod `{name}` is not running yet", "Pod `{name}` 还没有运行";
     Gone(object: String) "the {object} has not been restored yet", "{object} 还没有恢复";
     /// The host directory that backs etcd's volume contained no data.
     Empty(directory: String)
@@ -95,11 +109,18 @@ sentences! {
     SlowLeader(name: String)
         "`{name}` is the leader, so every write waits for its slow disk",
         "Leader 是 `{name}`，每次写入都在等它的慢磁盘";
-    /// The user sped up a slow disk in the simulator, without replacing its member.
+    SlowQuorum
+        "every write still waits for a slow disk or a slow link, because the fast members are not \
+         a majority",
+        "快的成员不够多数派，每次写入仍要等慢磁盘或慢链路";
+    ReplacedDisk(name: String)
+        "`{name}` must stay in the cluster with its slow disk, because there is no replacement",
+        "没有可更换的磁盘，`{name}` 必须带着它的慢磁盘留在集群中";
+    /// The user sped up a slow disk in the simulator at some time.
     Mended(name: String)
         "using `sim` to speed up the disk on `{name}` doesn't count as a fix: a real disk would \
-         still be slow",
-        "用 `sim` 加快 `{name}` 的磁盘不算解决：真实的磁盘仍然会很慢";
+         still be slow, so try again",
+        "用 `sim` 加快 `{name}` 的磁盘不算解决：真实的磁盘仍然会很慢，请再试一次";
 }
 
 sentences! {

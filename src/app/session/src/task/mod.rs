@@ -10,6 +10,7 @@
 
 mod control_plane;
 mod evaluation;
+mod lost_keys;
 mod messages;
 mod plan;
 mod setup;

@@ -153,7 +153,8 @@ impl Interpreter {
 
     /// Describes the job that owns the call or stream with this ID.
     pub fn sender_of(&self, request: u32) -> Option<crate::Sender> {
-        self.job_of_request(request).map(Job::sender)
+        let process = self.shared.route_owner(request)?;
+        Some(self.job_of_request(request)?.sender(process))
     }
 
     /// Whether the program that made this request was started within the last millisecond.

@@ -73,7 +73,7 @@ ui_base::texts! {
     /// The heading above the list of avoidable damage that the user caused during the challenge.
     damage: &'static str = "Damage caused", "操作造成的损失";
 
-    no_damage: &'static str = "You caused no further damage.", "操作没有造成额外损失。";
+    no_damage: &'static str = "You caused no lasting damage.", "操作没有留下额外损失。";
 
     /// The label of the button that restarts the same challenge on a new branch of the simulation's
     /// timeline.

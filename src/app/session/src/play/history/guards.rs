@@ -15,13 +15,8 @@ use lesson::Field;
 impl History<'_> {
     /// Returns the key's version just before `revision`, which is 0 if it did not exist.
     fn version_before(&self, revision: u64, key: &str) -> u64 {
-        let mut changes = self
-            .state
-            .store
-            .changes_newest_first(key.as_bytes(), revision - 1);
-        changes
-            .next()
-            .map_or(0, |change| change.to_key_version().version)
+        self.version_at(key, revision - 1)
+            .map_or(0, |before| before.version)
     }
 
     pub(super) fn is_blind(&self, revision: u64, key: &str) -> Result<bool, Discarded> {

@@ -3,9 +3,10 @@
 mod commits;
 mod elections;
 mod guards;
+mod leases;
 
 use super::{
-    expectations::{Discarded, combine},
+    expectations::{Discarded, combine, matches_wildcard},
     task::task_start,
 };
 use crate::{
@@ -13,12 +14,8 @@ use crate::{
     analysis::newest_state,
     requests::exchange::{Exchange, Exchanges, MAX_EARLIER_EXCHANGES},
 };
-use etcd::{
-    State,
-    api::{Response, StreamResponse},
-};
-use forms::ClientResponse;
-use lesson::HistoryCondition;
+use etcd::{State, store::KeyVersion};
+use lesson::{Guard, HistoryCondition};
 use sim::{Fault, Owner, ProcessFault};
 use units::Micros;
 
@@ -49,10 +46,44 @@ impl<'a> History<'a> {
     }
 
     fn evaluate(&self, condition: &HistoryCondition) -> Result<bool, Discarded> {
+        if self.since > 1 && self.state.store.revision() <= 1 {
+            return Err(Discarded::Data);
+        }
         let latest = |key| self.revisions(key).next();
         let last_write = |key| latest(key).map_or(Ok(None), |revision| self.request(revision));
         Ok(match condition {
+            HistoryCondition::Changed(pattern) if pattern.contains('*') => {
+                let store = &self.state.store;
+                let mut changes = store.changes_in_revision_range(self.since + 1..=u64::MAX);
+                changes
+                    .any(|change| matches_wildcard(&String::from_utf8_lossy(change.key()), pattern))
+            }
             HistoryCondition::Changed(key) => latest(key).is_some(),
+            HistoryCondition::Erased(key) => self.has_client_change(key, &|revision| {
+                Ok(self.version_at(key, revision).is_none())
+            })?,
+            HistoryCondition::Preempted(key) => match self.revisions(key).last() {
+                Some(first) => self.request(first)?.is_some(),
+                None => false,
+            },
+            HistoryCondition::Split(keys) => self.revisions_of_any(keys).any(|revision| {
+                let exists = |key: &String| self.version_at(key, revision).is_some();
+                keys.iter().any(|key| exists(key) != exists(&keys[0]))
+            }),
+            HistoryCondition::Unbalanced(keys) => self
+                .revisions_of_any(keys)
+                .any(|revision| self.sum_at(keys, revision) != self.sum_at(keys, self.since)),
+            HistoryCondition::LongLease(key, seconds) => {
+                self.latest_ttl(key)?.is_some_and(|ttl| ttl > *seconds)
+            }
+            HistoryCondition::Unguarded(Guard { key, by, fields }) => self
+                .has_client_change(key, &|revision| {
+                    Ok(!self.is_guarded(revision, key, by, fields)?)
+                })?,
+            HistoryCondition::Unlocked(key, lock) => self.has_client_change(key, &|revision| {
+                let held = self.version_at(lock, revision - 1);
+                Ok(held.is_none_or(|held| held.revision.main <= self.since))
+            })?,
             HistoryCondition::Together(keys) => keys
                 .iter()
                 .all(|key| latest(key).is_some() && latest(key) == latest(&keys[0])),
@@ -62,7 +93,7 @@ impl<'a> History<'a> {
             HistoryCondition::Ordered(first, second) => {
                 latest(first).is_some() && latest(first) <= latest(second)
             }
-            HistoryCondition::Guarded { key, by, fields } => latest(key)
+            HistoryCondition::Guarded(Guard { key, by, fields }) => latest(key)
                 .map_or(Ok(false), |revision| {
                     self.is_guarded(revision, key, by, fields)
                 })?,
@@ -77,9 +108,7 @@ impl<'a> History<'a> {
             HistoryCondition::FromGo(key) => {
                 last_write(key)?.is_some_and(|write| write.source_line > 0)
             }
-            HistoryCondition::KeptAlive(key) => {
-                last_write(key)?.is_some_and(|write| self.is_kept_alive(key, write.sent_at))
-            }
+            HistoryCondition::KeptAlive(key) => self.is_kept_alive(key)?,
             HistoryCondition::Unacknowledged(key) => {
                 last_write(key)?.is_some_and(|write| matches!(write.response, Some(Err(_))))
             }
@@ -91,14 +120,7 @@ impl<'a> History<'a> {
                 self.is_missing_on_later_leader(put) == Some(true)
             })?,
             HistoryCondition::Trespassed(key, lock) => self.revisions(key).any(|revision| {
-                let value = |key: &str| {
-                    let mut changes = self
-                        .state
-                        .store
-                        .changes_newest_first(key.as_bytes(), revision);
-                    let version = changes.next()?.to_key_version();
-                    (!version.is_tombstone()).then_some(version.value)
-                };
+                let value = |key| Some(self.version_at(key, revision)?.value);
                 value(lock).is_some() && value(lock) != value(key)
             }),
             HistoryCondition::Calm(seconds) => self.is_calm(*seconds),
@@ -115,6 +137,39 @@ impl<'a> History<'a> {
         changes
             .map(|change| change.revision().main)
             .take_while(|revision| *revision > self.since)
+    }
+
+    fn revisions_of_any(&'a self, keys: &'a [String]) -> impl Iterator<Item = u64> {
+        keys.iter().flat_map(|key| self.revisions(key))
+    }
+
+    /// Returns `None` if the key did not exist at `revision`.
+    fn version_at(&self, key: &str, revision: u64) -> Option<KeyVersion> {
+        let store = &self.state.store;
+        let change = store
+            .changes_newest_first(key.as_bytes(), revision)
+            .next()?;
+        (!change.is_tombstone()).then(|| change.to_key_version())
+    }
+
+    /// Returns `None` if one of the keys held no number at `revision`.
+    fn sum_at(&self, keys: &[String], revision: u64) -> Option<i128> {
+        let number = |key: &String| {
+            let value = self.version_at(key, revision)?.value;
+            let number: i64 = str::from_utf8(&value).ok()?.parse().ok()?;
+            Some(i128::from(number))
+        };
+        keys.iter().map(number).sum()
+    }
+
+    /// Returns whether a client changed `key` in a revision that satisfies `is_wanted`.
+    fn has_client_change(
+        &self,
+        key: &str,
+        is_wanted: &dyn Fn(u64) -> Result<bool, Discarded>,
+    ) -> Result<bool, Discarded> {
+        let is_match = |revision| Ok(is_wanted(revision)? && self.request(revision)?.is_some());
+        combine(true, self.revisions(key).map(is_match))
     }
 
     /// Returns whether a request since the setup may no longer be stored.
@@ -173,29 +228,6 @@ impl<'a> History<'a> {
                 )
             })
             .is_none_or(|entry| session.now().since(entry.stamp.time).as_secs() >= seconds)
-    }
-
-    fn is_kept_alive(&self, key: &str, written_at: Micros) -> bool {
-        let lease = self.state.store.get(key.as_bytes()).map(|pair| pair.lease);
-        self.exchanges()
-            .flat_map(Exchanges::values)
-            .any(|exchange| {
-                let Some(Ok(
-                    ClientResponse::Message(StreamResponse::LeaseKeepAlive(renewal))
-                    | ClientResponse::Response(Response::LeaseKeepAlive(renewal)),
-                )) = &exchange.response
-                else {
-                    return false;
-                };
-                let age = exchange
-                    .last_sent_at
-                    .since(written_at)
-                    .as_secs()
-                    .cast_signed();
-                exchange.source_line > 0
-                    && lease == Some(renewal.id)
-                    && (1..=age).contains(&renewal.ttl)
-            })
     }
 
     fn count_known_members(&self, request: &Exchange) -> usize {
