@@ -33,8 +33,8 @@ const FAULTS: [&str; 8] = [
     "sim thaw infra2",
     "sim partition infra1 / infra2 infra3",
     "sim heal",
-    "sim loss 10%",
-    "sim loss 0%",
+    "sim loss 1 2 10%",
+    "sim loss 1 2 0%",
 ];
 
 /// The checker must never report a violation for a correct cluster. Three shells send concurrent

@@ -82,7 +82,7 @@ fn light_loss_delays_requests_but_loses_none() {
         let mut session = new_cluster(settings);
         stdout_of(
             &mut session,
-            "L=$(etcdctl lease grant 600 | cut -d' ' -f2); sim loss 5%",
+            "L=$(etcdctl lease grant 600 | cut -d' ' -f2); sim loss 1 2 5%; sim loss 1 3 5%; sim loss 2 3 5%",
         );
         let requests = "for i in $(seq 100); do etcdctl put k $i --endpoints=:22379 --command-timeout=2s && \
              timeout 2 etcdctl lease keep-alive --once $L --endpoints=:22379; done >log 2>&1; true";
@@ -103,7 +103,12 @@ fn next_command_sees_a_write_on_every_healthy_member() {
                 "etcdctl put a {endpoint} >log; etcdctl get a --consistency=s --print-value-only --endpoints={endpoint}; \
                  etcdctl put b 1 >log; timeout 1 etcdctl watch b --endpoints={endpoint}; true"
             );
-            assert_eq!(stdout_of(&mut session, &line), format!("{endpoint}\n"));
+            let ticket = session.exec("api", &line, None).expect("a shell is opened");
+            advance(&mut session, Micros::from_secs(2));
+            assert_eq!(
+                wait_for_command(&mut session, &ticket).stdout.as_slice(),
+                format!("{endpoint}\n").as_bytes()
+            );
         }
     }
 }

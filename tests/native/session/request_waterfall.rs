@@ -267,7 +267,7 @@ fn waterfall_shows_each_client_retry() {
     let waterfall = waterfall_in_shell(&session, "get", 0).expect("the request has a waterfall");
     let kinds = critical_path_kinds(&waterfall);
     assert!(
-        kinds.starts_with(&[Call, Break, Pause, Call, AskIndex, Beat]),
+        kinds.starts_with(&[Call, Break, Call, AskIndex, Beat]),
         "{waterfall:?}"
     );
     assert!(

@@ -146,7 +146,7 @@ impl World {
         caller: Caller,
     ) {
         let key = CallKey(self.allocate_key());
-        let startup = is_served_locally(&request).then(|| self.end_of_startup(&caller));
+        let startup = is_served_locally(&request).then(|| self.end_of_startup(&caller, &endpoints));
         let since = startup.flatten().unwrap_or(self.now);
         self.register_client(owner, &caller, &endpoints);
         let size = encoded_len(&request);
@@ -461,8 +461,9 @@ impl World {
             self.now.since(pending.started_at),
         );
         self.record_definite_result((owner, call), &result, took);
-        if let Err(error) = &result {
-            self.record_member_failure((owner, call), pending.last_member, error);
+        match &result {
+            Ok(response) => self.note_acknowledgment(response),
+            Err(error) => _ = self.record_member_failure((owner, call), pending.last_member, error),
         }
         self.notices.push(Notice::Response {
             owner,

@@ -2,10 +2,10 @@
 //! take to apply a write. A script's next command therefore sees the write on every member.
 //!
 //! The time is simulated only where it can change a result: for a request that a member answers from
-//! its own state, while a committed entry is still on its way to a follower.
+//! its own state, while a write that was just acknowledged is still on its way to that member.
 
-use super::{Caller, Node, Power, World};
-use etcd::api::Request;
+use super::{Caller, Power, World};
+use etcd::api::{Request, Response};
 use units::Micros;
 
 /// A lower bound. etcdctl 3.7.4 needs 10 to 20 ms before it sends its first request.
@@ -28,23 +28,44 @@ pub(super) const fn is_served_locally(request: &Request) -> bool {
 }
 
 impl World {
+    /// Notes the time at which a client got this response, if it acknowledges a change.
+    pub(super) fn note_acknowledgment(&mut self, response: &Response) {
+        if matches!(
+            response,
+            Response::Put(_)
+                | Response::DeleteRange(_)
+                | Response::Txn(_)
+                | Response::Compact(_)
+                | Response::LeaseGrant(_)
+                | Response::LeaseRevoke(_)
+                | Response::MemberAdd(_)
+                | Response::MemberRemove(_)
+                | Response::MemberUpdate(_)
+                | Response::MemberPromote(_)
+        ) {
+            self.last_write_at = self.now;
+        }
+    }
+
     /// Returns the time at which a program sends a request that is served locally, if that is not now.
-    pub(super) fn end_of_startup(&self, caller: &Caller) -> Option<Micros> {
-        (caller.is_starting && self.is_replicating()).then(|| self.now + STARTUP_TIME)
+    pub(super) fn end_of_startup(&self, caller: &Caller, endpoints: &[String]) -> Option<Micros> {
+        let end = self.last_write_at + STARTUP_TIME;
+        let mut members = endpoints
+            .iter()
+            .filter_map(|endpoint| self.member_at(endpoint));
+        (caller.is_starting
+            && end > self.now
+            && members.any(|member| self.is_about_to_apply(member)))
+        .then_some(end)
     }
 
     /// Whether a running member that the leader can reach has not yet applied all committed entries.
-    fn is_replicating(&self) -> bool {
-        let applied = |node: &Node| node.server().map(|server| server.raft().log().applied());
+    fn is_about_to_apply(&self, member: usize) -> bool {
+        let log = |member: usize| Some(self.nodes[member].server()?.raft().log());
         self.leader().is_some_and(|leader| {
-            let commit = self.nodes[leader]
-                .server()
-                .map(|server| server.raft().log().committed());
-            self.nodes().enumerate().any(|(member, node)| {
-                node.power == Power::Up
-                    && !self.network.is_cut(leader, member)
-                    && applied(node) < commit
-            })
+            self.nodes[member].power == Power::Up
+                && !self.network.is_cut(leader, member)
+                && log(member).map(|log| log.applied()) < log(leader).map(|log| log.committed())
         })
     }
 }

@@ -104,7 +104,9 @@ impl World {
         let key = StreamKey(self.allocate_key());
         self.register_client(owner, &caller, &endpoints);
         let is_watch = matches!(first, StreamRequest::WatchCreate(_));
-        let startup = self.end_of_startup(&caller).filter(|_| is_watch);
+        let startup = self
+            .end_of_startup(&caller, &endpoints)
+            .filter(|_| is_watch);
         let mut stream = Stream {
             owner,
             number,

@@ -69,6 +69,8 @@ pub struct World {
     pub(super) notices: Vec<Notice>,
     /// The calls and streams that failed at a member in the latest step.
     pub(super) member_failures: Vec<MemberFailure>,
+    /// The time at which a client last got the response to a write.
+    pub(super) last_write_at: Micros,
     /// The member index and reason of each process that exited by itself, until `take_exits`
     /// collects them.
     pub(super) exits: Vec<(usize, Exit)>,
@@ -117,6 +119,7 @@ impl World {
             delivering: None,
             notices: Vec::new(),
             member_failures: Vec::new(),
+            last_write_at: Micros::ZERO,
             exits: Vec::new(),
             shutdowns: Vec::new(),
             elections: Vec::new(),

@@ -3,7 +3,7 @@
 
 use session::{
     Seek,
-    play::{position_before_entry, undo_position},
+    play::position_before_entry,
     view::{RequestKey, TraceTarget},
 };
 
@@ -122,15 +122,13 @@ fn a_discarded_write_belongs_to_its_command() {
 #[test]
 fn undo_and_an_entry_agree_on_where_a_command_starts() {
     let mut session = session_after(&["watch a"]);
+    let shell = SHELL.to_owned();
+    assert_eq!(session.apply_input(Input::Interrupt { shell }), Ok(()));
     let before = session.position();
-    assert_eq!(
-        session.apply_input(Input::Interrupt {
-            shell: SHELL.to_owned()
-        }),
-        Ok(())
-    );
     enter(&mut session, "put b 1");
-    assert_eq!(undo_position(&session), Some(before));
+    let mut undone = session.clone();
+    assert!(session::play::undo(&mut undone));
+    assert_eq!(undone.position(), before);
     assert_eq!(
         position_before_entry(&session, id_of(&session, "put b 1")),
         Some(before)

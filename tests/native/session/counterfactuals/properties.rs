@@ -25,7 +25,7 @@ const DISRUPTIVE: [&str; 8] = [
     "sim restart infra#",
     "sim isolate infra#",
     "sim heal",
-    "sim loss 20%",
+    "sim loss 1 2 20%",
 ];
 
 fn random_session(seed: u64, has_faults: bool) -> Session {

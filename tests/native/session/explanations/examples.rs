@@ -425,7 +425,7 @@ fn ignored_vote_request_shows_the_stalled_heartbeat_that_caused_it() {
         &why(&session, "ignored"),
         &[
             "healed",
-            "old message from infra1, which the cut had stalled, reached infra3",
+            "old message from infra1, which had been stalled on its link, reached infra3",
             "infra3 ignored the request",
         ],
     );

@@ -36,7 +36,7 @@ const FAULTS: [&str; 11] = [
     "sim thaw infra#",
     "sim cut infra1 infra#",
     "sim elect infra#",
-    "sim loss 20%",
+    "sim loss 1 2 20%",
 ];
 
 fn random_session(seed: u64) -> (Session, Network) {

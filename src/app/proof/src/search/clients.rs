@@ -43,6 +43,7 @@ struct RunningCommand {
     /// The etcdctl job and its unread input, or `None` if the command is sent directly as a single
     /// API request.
     program: Option<(Box<Job>, VecDeque<Event>)>,
+    started_at: Micros,
     is_long_running: bool,
     must_succeed: bool,
     calls: Vec<(u32, PendingCall)>,
@@ -98,7 +99,7 @@ impl Clients {
         self.submitted_lines += 1;
         match client_request.to_api_request(&self.client_history.known) {
             Some(request) => {
-                let owner = self.register_command(shell, None, must_succeed);
+                let owner = self.register_command((shell, world.now()), None, must_succeed);
                 let seed = session::command_seed(world, self.submitted_lines);
                 let endpoints = ctl::shuffle_endpoints(endpoints, seed);
                 self.send_call(world, (owner, 1), endpoints, request, timeout);
@@ -152,7 +153,7 @@ impl Clients {
 
     fn register_command(
         &mut self,
-        shell: usize,
+        (shell, started_at): (usize, Micros),
         program: Option<(Box<Job>, VecDeque<Event>)>,
         must_succeed: bool,
     ) -> Owner {
@@ -162,6 +163,7 @@ impl Clients {
         let running = RunningCommand {
             shell,
             program,
+            started_at,
             is_long_running: false,
             must_succeed,
             calls: Vec::new(),
@@ -192,7 +194,11 @@ impl Clients {
             shell: false,
         };
         let (job, effects) = shell::start_job(launch, &mut self.files);
-        let owner = self.register_command(shell, Some((Box::new(job), stdin)), must_succeed);
+        let owner = self.register_command(
+            (shell, world.now()),
+            Some((Box::new(job), stdin)),
+            must_succeed,
+        );
         self.apply_effects(world, owner, effects);
     }
 
@@ -213,7 +219,16 @@ impl Clients {
             self.client_history
                 .record_request(owner.0, request.clone(), must_succeed, world.now());
         running.calls.push((number, open_call));
-        world.call((owner, number), endpoints, request, timeout);
+        let caller = self.caller(world, owner);
+        world.start_call_as((owner, number), endpoints, request, timeout, caller);
+    }
+
+    fn caller(&self, world: &World, owner: Owner) -> sim::Caller {
+        let running = self.running.get(&owner);
+        sim::Caller {
+            is_starting: running.is_some_and(|running| running.started_at == world.now()),
+            ..sim::Caller::default()
+        }
     }
 
     /// Takes the responses, stream messages and other notifications that the simulation has for
@@ -306,7 +321,7 @@ impl Clients {
                     let caller = sim::Caller {
                         lone,
                         client,
-                        ..sim::Caller::default()
+                        ..self.caller(world, owner)
                     };
                     world.open_stream_as((owner, stream), endpoints, request, caller);
                 }

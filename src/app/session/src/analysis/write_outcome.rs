@@ -15,7 +15,8 @@ use crate::{
     commands::watch_with_start_revision,
     scene::{COMMAND_RECORD_CHARS_MAX, CommandRecord, Scene},
     view::{
-        AlternativeMember, DroppedEntry, FailureDetails, RecordKind, RetrySuggestion, Span, Successor, WriteOutcome, WriteStatus,
+        AlternativeMember, DroppedEntry, FailureDetails, RecordKind, RetrySuggestion, Span,
+        Successor, WriteOutcome, WriteStatus,
     },
 };
 use etcd::record::request_id_of;
