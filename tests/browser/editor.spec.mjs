@@ -126,9 +126,13 @@ test("editor: vi has ordinary Vim habits", async ({ browser, appUrl }) => {
   await expect(user.page.locator(".cm-lineNumbers")).toBeVisible();
   await keyboard.type(":%s/23\\(79\\)/4\\1/g\n:%s#dir=#&/a/b#\n:%s/PORT/x/\n:q\n");
   await expect(user.page.getByText("E37")).toBeVisible();
-  await keyboard.type(":wq\n");
+  await keyboard.type(":w\ndd:w copy.yaml\n");
+  await expect(user.page.getByText("Not supported in this editor: copy.yaml")).toBeVisible();
+  await keyboard.type(":e!\nggOPORT");
+  await keyboard.press("Escape");
+  await keyboard.type("G/port\nx:g/^ort\\|^port/s/ /=/\n:wq\n");
   await expect(user.prompt()).toBeFocused();
-  expect((await user.exec("cat a.yaml")).stdout).toBe("name: new value\ndir=/a/b,x\nport 479 479\n");
+  expect((await user.exec("cat a.yaml")).stdout).toBe("PORT\nname: new value\ndir=/a/b,x\nort=479 479\n");
   await user.leave();
 });
 

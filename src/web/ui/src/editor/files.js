@@ -4,6 +4,8 @@ import { Compartment, EditorState, Prec } from "@codemirror/state";
 import { EditorView, ViewPlugin, drawSelection, keymap, lineNumbers } from "@codemirror/view";
 import * as vimPackage from "@replit/codemirror-vim";
 
+import { takePattern, unsupported } from "./pattern.js";
+import { SearchState } from "./search.js";
 import { substitute } from "./substitute.js";
 
 // Its declarations also have a type named `Vim`, which TypeScript would take a named import for.
@@ -18,24 +20,41 @@ const IGNORED_VALUES = "tabstop ts shiftwidth sw softtabstop sts laststatus back
 
 /** @type {WeakMap<EditorView, {report: Report, saved: string}>} */
 const openFiles = new WeakMap();
+const search = new SearchState(() => Vim.getRegisterController().getRegister("/").toString());
 const numbers = new Compartment();
 
-/** @param {EditorView} view @param {"save" | "save-and-close"} kind */
-function write(view, kind) {
+/** The editor can read and write only the open file. @param {string} argument What follows a command's name. */
+function refuseFileName(argument) {
+  const name = argument.replace(/^!/, "").trim();
+  if (name) throw new Error(`${unsupported(name).message}. It can read and write only the open file`);
+}
+
+/**
+ * @param {"save" | "save-and-close"} kind
+ * @returns {Parameters<typeof defineCommand>[2]}
+ */
+const write = (kind) => (view, argument, lines) => {
+  refuseFileName(argument);
+  if (lines && (lines[0] > 1 || lines[1] < view.state.doc.lines)) throw unsupported("writing a part of the file");
   const [file, text] = [openFiles.get(view), view.state.doc.toString()];
   if (file?.report(kind, text)) file.saved = text;
+};
+
+/** @param {EditorView} view @param {string} argument */
+function refuseToLoseChanges(view, argument) {
+  if (!argument.startsWith("!") && openFiles.get(view)?.saved !== view.state.doc.toString())
+    throw new Error("E37: No write since last change (add ! to override)");
 }
 
 /**
  * Vim shows the message of an error that `run` throws.
  * @param {string} name @param {string} prefix
- * @param {(view: EditorView, argument: string, lines: [number, number]) => void} run
+ * @param {(view: EditorView, argument: string, lines?: [number, number]) => void} run
  */
 function defineCommand(name, prefix, run) {
   Vim.defineEx(name, prefix, (cm, { argString, line, lineEnd }) => {
-    const first = line ?? cm.getCursor().line;
     try {
-      run(cm.cm6, argString?.trimStart() ?? "", [first + 1, (lineEnd ?? first) + 1]);
+      run(cm.cm6, argString?.trimStart() ?? "", line === undefined ? undefined : [line + 1, (lineEnd ?? line) + 1]);
     } catch (error) {
       const textContent = error instanceof Error ? error.message : String(error);
       cm.openNotification(Object.assign(document.createElement("span"), { textContent }), {
@@ -47,20 +66,56 @@ function defineCommand(name, prefix, run) {
 }
 
 defineCommand("substitute", "s", (view, argument, lines) => {
-  const changes = substitute(view.state.doc, argument, lines, Vim.getRegisterController().getRegister("/").toString());
-  view.dispatch({ changes, userEvent: "input.replace" });
+  const { doc, selection } = view.state;
+  const { number } = doc.lineAt(selection.main.head);
+  const changes = substitute(doc, argument, lines ?? [number, number], search);
+  if (!changes.length) return;
+  const changeSet = view.state.changes(changes);
+  // Vim leaves the cursor on the last line that it has changed.
+  const { from, text } = changeSet.apply(doc).lineAt(changeSet.mapPos(changes.at(-1)?.to ?? 0, 1));
+  view.dispatch({ changes, selection: { anchor: from + text.search(/\S|$/) }, userEvent: "input.replace" });
 });
-defineCommand("write", "w", (view) => write(view, "save"));
+
+/**
+ * Runs `:g`. The library's own ignores a range that ends in the first line, and knows only `/` as a delimiter.
+ * @param {EditorView} view @param {string} argument @param {[number, number]} [lines]
+ */
+function runOnMatchingLines(view, argument, [first, last] = [1, view.state.doc.lines]) {
+  const [cm, isInverted] = [getCM(view), argument.startsWith("!")];
+  const text = argument.slice(Number(isInverted));
+  const [pattern, command] = takePattern(text.slice(1), text[0]);
+  if (!cm || !/^[^\w\s\\"|]/.test(text) || /^\s*($|[gv]\W)/.test(command)) throw unsupported(`:g${argument}`);
+  if (!pattern && !search.pattern) throw new Error("E35: No previous regular expression");
+  search.setPattern(pattern || search.pattern);
+  const handles = [];
+  for (let line = first - 1; line < Math.min(last, cm.lineCount()); line += 1)
+    if (search.getQuery()?.test(cm.getLine(line)) !== isInverted) handles.push(cm.getLineHandle(line));
+  if (!handles.length) throw new Error(`Pattern not found: ${search.pattern}`);
+  for (const handle of handles) {
+    const line = cm.getLineNumber(handle);
+    if (line === null) continue;
+    cm.setCursor(line, 0);
+    Vim.handleEx(/** @type {Parameters<typeof Vim.handleEx>[0]} */ (cm), command.trimStart());
+  }
+  cm.releaseLineHandles();
+}
+defineCommand("global", "g", runOnMatchingLines);
+defineCommand("vglobal", "v", (view, argument, lines) => runOnMatchingLines(view, `!${argument}`, lines));
+defineCommand("write", "w", write("save"));
 for (const [name, prefix] of [
   ["wq", "wq"],
   ["xit", "x"],
   ["exit", "exi"],
 ])
-  defineCommand(name, prefix, (view) => write(view, "save-and-close"));
+  defineCommand(name, prefix, write("save-and-close"));
 defineCommand("quit", "q", (view, argument) => {
-  const file = openFiles.get(view);
-  if (argument.startsWith("!") || file?.saved === view.state.doc.toString()) file?.report("close");
-  else throw new Error("E37: No write since last change (add ! to override)");
+  refuseToLoseChanges(view, argument);
+  openFiles.get(view)?.report("close");
+});
+defineCommand("edit", "e", (view, argument) => {
+  refuseFileName(argument);
+  refuseToLoseChanges(view, argument);
+  view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: openFiles.get(view)?.saved } });
 });
 for (const name of ["syntax", "colorscheme"]) defineCommand(name, name.slice(0, 4), () => {});
 Vim.map("ZZ", ":wq<CR>", "normal");
@@ -111,6 +166,11 @@ export const viMode = (report) => [
   ViewPlugin.define((view) => {
     openFiles.set(view, { report, saved: view.state.doc.toString() });
     const cm = getCM(view);
+    if (cm?.state.vim) {
+      const getSearchCursor = cm.getSearchCursor.bind(cm);
+      cm.getSearchCursor = (query, position) => getSearchCursor(search.translate(query), position);
+      Object.assign(cm.state.vim, { searchState_: search });
+    }
     // A message replaces the command line, which had the focus.
     cm?.on("dialog", () => {
       const hasLostFocus = document.activeElement === document.body;
