@@ -14,7 +14,7 @@ use super::{
     output,
     text::{MAX_TEXT_BYTES, read_bytes, read_limited},
 };
-use article::{ArticleChecker, Difference, Summary, Verdict};
+use article::{ArticleChecker, Difference, SkipReason, Summary, Verdict};
 use units::{Release, decode_text_file};
 
 /// Units of work per call of [`ArticleChecker::run_steps`].
@@ -26,13 +26,16 @@ const PARTS_MAX: usize = 5;
 /// Longer commands are truncated in the report.
 const TITLE_MAX: usize = 90;
 
+/// The same article, checked against another release.
+type OtherRun = (Release, ArticleChecker);
+
 /// Check the etcd commands and output in an article
 ///
 /// Runs the article's commands in a simulated cluster, and compares their output with the output
 /// shown in the article. The exit code is 1 if there are any differences, if a command cannot run
 /// or fails unexpectedly, if a line looks like an etcdctl command but could not be parsed, or if no
-/// command could be checked. A command is listed as not checked if it depends on one that could not
-/// run.
+/// etcd command could be checked. Every command and code block that was not checked is listed, with
+/// the reason.
 #[derive(clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -58,7 +61,7 @@ pub(super) fn run(args: &Args) -> ExitCode {
         code = code.max(match read(file) {
             Ok(text) => {
                 let checker = checked(&text, args.release);
-                checked_any |= ran_a_command(&checker.summary());
+                checked_any |= checker.has_checked_anything();
                 let (report, matches) = report(file, &text, &checker, args.release);
                 output::stdout(report);
                 let has_unchecked = count_all_commands(&checker).elsewhere > 0;
@@ -71,10 +74,6 @@ pub(super) fn run(args: &Args) -> ExitCode {
         });
     }
     ExitCode::from(code.max(u8::from(!checked_any)))
-}
-
-const fn ran_a_command(summary: &Summary) -> bool {
-    summary.commands > summary.elsewhere
 }
 
 fn read(file: &str) -> Result<String> {
@@ -98,11 +97,14 @@ fn report(file: &str, text: &str, checker: &ArticleChecker, release: Release) ->
     let summary = count_all_commands(checker);
     let other = Release::ALL.into_iter().find(|other| *other != release);
     // Output that differs is often correct for the release that the article was written for.
-    let other = other.filter(|_| !summary.passed());
+    let mut places = 0..checker.article().steps.len();
+    let is_report = |place| checker.skip_reason(place) == Some(&SkipReason::ClusterReport);
+    let has_differing_report = places.any(is_report);
+    let other = other.filter(|_| !summary.passed() || has_differing_report);
     let other = other.map(|release| (release, checked(text, release)));
-    let skipped = lines_by_skip_reason(checker);
+    let skipped = lines_by_skip_reason(checker, other.as_ref());
     for place in 0..checker.article().steps.len() {
-        if let Some(reason) = skip_reason(checker, place) {
+        if let Some(reason) = skip_reason(checker, other.as_ref(), place) {
             let step = &checker.article().steps[place];
             // One line stands for all commands with the same reason.
             if let [first, others @ ..] = &skipped[&reason][..]
@@ -156,6 +158,11 @@ fn report(file: &str, text: &str, checker: &ArticleChecker, release: Release) ->
     let unrun = checker.article().unrun_etcd_lines().into_iter();
     let unrun = unrun.filter(|(line, _)| !overlooked.contains(line));
     let ignored: BTreeSet<_> = checker.ignored_lines().into_iter().chain(unrun).collect();
+    let listed = ignored
+        .iter()
+        .map(|row| row.0)
+        .chain(overlooked.iter().copied());
+    let blocks = describe_unchecked_blocks(checker, &listed.collect());
     for (line, text) in ignored {
         if let Some(command) = checker.article().find_inline_command(text, release) {
             let error = command
@@ -175,9 +182,12 @@ fn report(file: &str, text: &str, checker: &ArticleChecker, release: Release) ->
             line + 1
         ));
     }
-    if !ran_a_command(&summary) {
+    lines.extend(blocks.iter().map(|line| format!("{file}:{line}")));
+    if !checker.has_checked_anything() {
         let reason = if checker.article().steps.is_empty() {
             "no commands were found"
+        } else if summary.commands > summary.elsewhere {
+            "no command that ran uses etcd"
         } else {
             "every command was skipped"
         };
@@ -194,6 +204,27 @@ fn report(file: &str, text: &str, checker: &ArticleChecker, release: Release) ->
         lines.join("\n"),
         summary.passed() && overlooked.is_empty() && !has_invalid_option,
     )
+}
+
+/// Describes the code blocks that were not checked, apart from those with a line that is `listed` already.
+/// One line stands for all blocks with the same reason.
+fn describe_unchecked_blocks(checker: &ArticleChecker, listed: &BTreeSet<usize>) -> Vec<String> {
+    let mut by_reason = BTreeMap::<_, Vec<_>>::new();
+    for (lines, reason) in checker.unchecked_blocks() {
+        if listed.range(lines.clone()).next().is_none() {
+            by_reason.entry(reason).or_default().push(lines.start() + 1);
+        }
+    }
+    let mut groups: Vec<_> = by_reason.into_iter().collect();
+    groups.sort_by_key(|(_, lines)| lines[0]);
+    let describe = |(reason, lines): (_, Vec<usize>)| {
+        let others = list_other_lines(&lines[1..]);
+        format!(
+            "{}: this block was not checked, because {reason}{others}",
+            lines[0]
+        )
+    };
+    groups.into_iter().map(describe).collect()
 }
 
 fn shorten(line: &str) -> String {
@@ -242,7 +273,13 @@ fn findings(checker: &ArticleChecker, place: usize, most: usize) -> Vec<String> 
 }
 
 /// Returns why a command was not checked, or `None` if it was.
-fn skip_reason(checker: &ArticleChecker, place: usize) -> Option<String> {
+fn skip_reason(checker: &ArticleChecker, other: Option<&OtherRun>, place: usize) -> Option<String> {
+    if let Some((release, other)) = other
+        && checker.skip_reason(place) == Some(&SkipReason::ClusterReport)
+        && matches!(other.verdict(place), Verdict::Equal(_))
+    {
+        return Some(format!("its output is that of etcd {}", release.version()));
+    }
     if let Some(line) = checker.write_before_watch(place) {
         return Some(format!(
             "the watch starts after the write on line {}, and sees it only if it was already \
@@ -261,10 +298,13 @@ fn skip_reason(checker: &ArticleChecker, place: usize) -> Option<String> {
 }
 
 /// Returns the line numbers of the commands that were not checked, by reason.
-fn lines_by_skip_reason(checker: &ArticleChecker) -> BTreeMap<String, Vec<usize>> {
+fn lines_by_skip_reason(
+    checker: &ArticleChecker,
+    other: Option<&OtherRun>,
+) -> BTreeMap<String, Vec<usize>> {
     let mut lines = BTreeMap::<_, Vec<_>>::new();
     for (place, step) in checker.article().steps.iter().enumerate() {
-        if let Some(reason) = skip_reason(checker, place) {
+        if let Some(reason) = skip_reason(checker, other, place) {
             lines.entry(reason).or_default().push(step.line + 1);
         }
     }

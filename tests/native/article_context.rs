@@ -351,3 +351,13 @@ fn revision_in_a_variable_may_be_the_authors() {
         $ etcdctl get bus --rev=40 --print-value-only\n12";
     assert_eq!(results(block), "ran matches matches");
 }
+
+#[test]
+fn pasted_command_in_a_container_is_not_typed_without_its_member() {
+    let session = session::Session::with_ready_cluster(sim::Config::tutorial());
+    let adapter = article::Adapter::default();
+    let article = adapter.parse("docker exec etcd2 etcdctl get bus", &session);
+    let preview = adapter.preview(&article, &session, &session.shells()[0].name);
+    assert!(!preview.is_plain);
+    assert_eq!(preview.host_edits[0][0].1, " --endpoints=127.0.0.1:22379");
+}

@@ -240,8 +240,16 @@ fn report_gives_the_true_reason() {
         ("$ etcdctl watch bus\nPUT\nbus\n12".to_owned(), 0, after_write),
         ("$ etcdctl watch b --prefix\nPUT\nbus\n12\nPUT\nbus\n13\n$ etcdctl put bus 13".to_owned(), 0, after_write),
         ("$ etcdctl put bus 13\n$ etcdctl get tram -w json\n{\"header\":{\"cluster_id\":1,\"member_id\":2,\"revision\":3,\"raft_term\":2}}\n$ etcdctl watch bus --rev=3\nPUT\nbus\n12\nPUT\nbus\n13".to_owned(), 1, "watch bus --rev=3"),
-        ("$ etcdctl watch bus\nPUT\nbus\n99".to_owned(), 0, "another terminal"),
-        ("$ etcdctl watch tram\nPUT\ntram\n4".to_owned(), 0, "never creates"),
+        ("$ etcdctl watch bus\nPUT\nbus\n99".to_owned(), 1, "nothing in the article writes it"),
+        ("$ etcdctl watch bus\nPUT\nbus\n13\nPUT\nbus\n99\n$ etcdctl put bus 13".to_owned(), 1, "the value \"99\""),
+        ("$ etcdctl watch bus\nPUT\nbus\n99\n```\n\nSet it to 99 elsewhere.\n\n```".to_owned(), 0, "another terminal"),
+        ("$ etcdctl memebr list".to_owned(), 1, "memebr"),
+        ("$ etcdctl gett bus\nbus\n12".to_owned(), 1, "gett"),
+        ("$ etcdctl --help\nNAME:\n\tetcdctl - old".to_owned(), 0, "it prints help"),
+        ("$ etcdctl defrag\nFinished defragmenting etcd member[127.0.0.1:2379]".to_owned(), 0, "is that of etcd 3.5"),
+        ("$ etcdctl get bus # “--prefix” --prefix可以 —keys-only\nbus\n12".to_owned(), 0, "1 match"),
+        ("$ etcdctl watch tram\nPUT\ntram\n4".to_owned(), 1, "nothing in the article writes it"),
+        ("$ etcdctl get tram\ntram\n4".to_owned(), 0, "never creates"),
     ] {
         let (actual, text) = report("", &format!("```\n$ etcdctl put bus 12\n{block}\n```"));
         assert!(actual == code && text.contains(phrase), "{block}\n{text}");
@@ -281,7 +289,7 @@ fn complete_command_in_a_sentence_is_listed() {
 }
 
 #[test]
-fn diagram_is_neither_listed_nor_counted() {
+fn diagram_is_not_taken_for_commands() {
     for diagram in [
         "if the bus is late → etcd stores the delay",
         "if 租约过期 → 删除 key",
@@ -295,7 +303,7 @@ fn diagram_is_neither_listed_nor_counted() {
             format!("```\netcdctl put bus 12\n```\n\nThe picture shows:\n\n```\n{diagram}\n```");
         let (code, text) = report("--strict", &article);
         assert!(
-            code == 0 && text.starts_with("a.md: 1 commands checked"),
+            code == 0 && text.lines().count() <= 2 && text.contains("a.md: 1 commands checked"),
             "{diagram}\n{text}"
         );
     }
@@ -316,4 +324,114 @@ fn summary_counts_only_what_was_checked() {
         text.contains(summary) && text.ends_with(" 3 skipped\n"),
         "{text}"
     );
+}
+
+#[test]
+fn help_changes_nothing_and_its_lines_are_output() {
+    let help = "NAME:\n\tetcdctl - the client\n\nUSAGE:\n\tetcdctl [flags]\n\nCOMMANDS:\n\tmember list\tshows the members";
+    for shown in [
+        format!("$ etcdctl --help\n{help}"),
+        format!("$ etcdctl\n{help}"),
+        format!("etcdctl -h\n```\n\n```\n{help}"),
+    ] {
+        let article = format!(
+            "```\n$ etcdctl put bus 12\n```\n\n```\n{shown}\n```\n\n```\n$ etcdctl get bus\nbus\n13\n```"
+        );
+        let (code, text) = report("", &article);
+        assert!(code == 1 && text.contains("etcd prints:  12"), "{text}");
+        assert!(!text.contains("neither run"), "{text}");
+    }
+}
+
+#[test]
+fn a_term_has_one_leader() {
+    let row = |member: u32, is_leader: bool, term: u32| {
+        format!(
+            "http://10.0.0.{member}:2379, 111122223333440{member}, 3.7.4, 3.7.0, 20 kB, 16 kB, 20%, 2.1 GB, {is_leader}, false, {term}, 9, 9, , , false"
+        )
+    };
+    let status =
+        |rows: [String; 3]| format!("$ etcdctl endpoint status --cluster\n{}", rows.join("\n"));
+    let json =
+        |leader: u32| format!(r#"{{"Status":{{"leader":{leader},"raftIndex":9,"raftTerm":2}}}}"#);
+    assert_last_results(
+        "",
+        &[
+            (
+                &status([row(1, false, 2), row(2, true, 2), row(3, false, 2)]),
+                "matches",
+            ),
+            (
+                &status([row(1, true, 2), row(2, true, 3), row(3, false, 3)]),
+                "matches",
+            ),
+            (
+                &status([row(1, true, 2), row(2, false, 2), row(3, true, 2)]),
+                "differs",
+            ),
+            (
+                &format!(
+                    "$ etcdctl endpoint status --cluster -w json\n[{},{}]",
+                    json(7),
+                    json(8)
+                ),
+                "differs",
+            ),
+        ],
+    );
+}
+
+#[test]
+fn command_in_a_container_reaches_its_member() {
+    let stale = "$ etcdctl put bus 1\n$ sim isolate 2\n$ etcdctl put bus 2\n";
+    let get = "etcdctl get bus --consistency=s --print-value-only";
+    assert_last_results(
+        stale,
+        &[
+            (&format!("$ docker exec etcd2 {get}\n1"), "matches"),
+            (&format!("$ docker exec etcd2 {get}\n2"), "differs"),
+            (&format!("$ ssh root@node2 '{get}'\n1"), "matches"),
+            (
+                &format!("$ kubectl exec etcd-2 -- {get} --endpoints=localhost:2379\n1"),
+                "matches",
+            ),
+            (
+                &format!("$ docker exec etcd2 {get} --endpoints=etcd3:2379\n2"),
+                "matches",
+            ),
+            (
+                &format!("$ for i in 1 2; do docker exec etcd$i {get}; done\n2\n1"),
+                "matches",
+            ),
+            (
+                &format!("$ alias e='docker exec etcd2 etcdctl'\n$ e{}\n1", &get[7..]),
+                "matches",
+            ),
+        ],
+    );
+    let put = "$ docker exec etcd2 etcdctl put bus 1";
+    assert_last_results(
+        "$ docker stop etcd2\n",
+        &[
+            (&format!("{put}\nOK"), "differs"),
+            (put, "fails"),
+            (
+                &format!("{put}\nError response from daemon: container 0af1 is not running"),
+                "skipped",
+            ),
+        ],
+    );
+}
+
+#[test]
+fn every_unchecked_block_is_listed_and_checking_nothing_fails() {
+    let blocks = "```yaml\nname: a\n```\n\n```\nsome text\n```\n\n```sh\n$ export A=1\n```";
+    let (code, text) = report("", blocks);
+    for line in [
+        "a.md:2: this block was not checked, because it is labeled as yaml",
+        "a.md:6: this block was not checked, because it has no command",
+        "nothing was checked, because no command that ran uses etcd",
+    ] {
+        assert!(code == 1 && text.contains(line), "{text}");
+    }
 }

@@ -133,3 +133,45 @@ fn repl_member_restarts_with_other_flags() {
         .run(&format!("etcdscope repl 1 <<'END'\n{restart}\nEND"));
     assert!(output.stdout.ends_with("OK\n"), "{output:?}");
 }
+
+#[test]
+fn command_in_a_container_or_on_a_host_uses_that_member() {
+    let mut session = ready_session();
+    run(
+        &mut session,
+        "etcdctl put a old; sleep 1; sim isolate infra3; sleep 3; etcdctl put a new; sleep 1",
+    );
+    let get = "etcdctl get a --consistency=s --print-value-only";
+    for (line, expected) in [
+        (format!("docker exec etcd2 {get}"), "new\n"),
+        (format!("docker compose exec -T infra3 {get}"), "old\n"),
+        (
+            format!("kubectl exec etcd-infra3 -- timeout 5 sh -c '{get}'"),
+            "old\n",
+        ),
+        (
+            format!("ssh root@node3.example.com docker exec etcd {get}"),
+            "old\n",
+        ),
+        (
+            format!("docker exec etcd3 {get} --endpoints http://localhost:2379"),
+            "old\n",
+        ),
+        (
+            format!("docker exec etcd3 {get} --endpoints=:22379"),
+            "new\n",
+        ),
+    ] {
+        assert_eq!(stdout_of(&mut session, &line), expected, "{line}");
+    }
+    let line = "sim stop infra2; sleep 5; docker exec etcd2 echo in 2>&1; echo $?";
+    let expected = "Error response from daemon: container etcd2 is not running\n1\n";
+    assert!(stdout_of(&mut session, line).ends_with(expected));
+    let line = "sim freeze infra3; docker exec etcd3 true 2>&1; true";
+    assert!(stdout_of(&mut session, line).contains("etcd3 is paused"));
+    let output = stderr_of(&mut session, &format!("docker exec db {get}"));
+    assert!(
+        output.contains("is not the name of a member") && output.contains("infra1"),
+        "{output}"
+    );
+}

@@ -196,3 +196,67 @@ fn run_accepts_commands_that_span_lines() {
         assert_eq!(output.status.code(), Some(code), "{script}");
     }
 }
+
+#[test]
+fn a_full_disk_fails_the_command_that_writes() {
+    let script = "truncate -s 66000000 big; head -c 700000 /dev/zero > f
+cat f > g && mv g f; echo $?; wc -c < f
+{ head -c 300000 f; for i in {1..99}; do head -c 9000 f || { echo failed >&3; break; }; done; } 3>&1 > g
+";
+    assert_repl_stdout_and_exit_code(script, "1\n700000\nfailed\n", 0);
+}
+
+#[test]
+fn a_stopped_script_runs_its_trap() {
+    let script = "echo \"etcdctl put oven hot; trap 'etcdctl del oven; exit' TERM; while :; do sleep 1; done\" > s
+bash s &
+sleep 2.5; kill $!
+wait; etcdctl get oven
+";
+    assert_repl_stdout_and_exit_code(script, "OK\n1\n", 0);
+}
+
+#[test]
+fn scripts_that_signal_each_other_let_time_pass() {
+    let job = |own: &str, other: &str| {
+        format!(
+            "(trap 'kill -USR1 $(cat {other})' USR1; sleep 1 & while :; do wait && break; done) &\necho $! > {own}\n"
+        )
+    };
+    let script = format!(
+        "@world members=1 heartbeat=1m election=10m\n{}{}sleep 0.9; kill -USR1 $!; wait; echo end\n",
+        job("a", "b"),
+        job("b", "a")
+    );
+    assert_repl_stdout_and_exit_code(&script, "end\n", 0);
+}
+
+#[test]
+fn features_that_are_not_simulated_stop_the_line_even_if_errors_are_hidden() {
+    for (line, message) in [
+        (
+            "(: > /dev/tcp/127.0.0.1/2379)",
+            "/dev/tcp and /dev/udp are not",
+        ),
+        (
+            "exec 3<> /dev/udp/localhost/53",
+            "/dev/tcp and /dev/udp are not",
+        ),
+        ("sleep 3 & kill -STOP $!", "SIGSTOP"),
+        (
+            "v=$(printf %09999999d 1); while :; do a+=($v); done",
+            "an array holds at most",
+        ),
+    ] {
+        let output =
+            run_binary_with_stdin(&["repl"], &format!("{{ {line}; }} 2>/dev/null; echo on\n"));
+        assert!(
+            String::from_utf8_lossy(&output.stderr).contains(message),
+            "{line}"
+        );
+        assert!(
+            output.stdout.is_empty() && !output.status.success(),
+            "{line}"
+        );
+    }
+}

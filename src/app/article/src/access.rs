@@ -226,6 +226,9 @@ impl Access {
     /// `output` is what the command printed in the simulation.
     pub(crate) fn of(step: &PlannedCommand, output: &[String]) -> Self {
         let line = paste::strip_comment(&step.command.line);
+        if paste::only_prints_help(line) {
+            return Self::default();
+        }
         let mut access = Self {
             calls: find_calls(line),
             ..Self::default()
@@ -426,6 +429,12 @@ impl Access {
                     self.may_replace_data = !["sim", "kill", "killall", "pkill"].contains(&program)
                         && !line.contains(" stop ");
                 }
+            }
+            // An unknown subcommand reads nothing, but the author may have meant a write.
+            "etcdutl" => {}
+            "etcdctl" if !line.contains('$') => {
+                self.write_keys(Keys::all());
+                self.writes.push(Resource::Leases);
             }
             _ if line.contains("etcdctl") || line.contains("go run") => self.update_all_data(),
             // A script, a function or a program.

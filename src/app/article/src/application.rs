@@ -29,7 +29,7 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Whether a block has an application's source, its log, or the command that starts it.
-fn shows_application(block: &Block) -> bool {
+pub(crate) fn shows_application(block: &Block) -> bool {
     let BlockKind::Code(language) = &block.kind else {
         return false;
     };

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 
 use super::{
-    Adapter, Advice, GoCompleter, Mode, Outcome, Runner, RunnerRequest, SkipReason, Substitution,
+    Adapter, Advice, Difference, GoCompleter, Mode, Outcome, Runner, RunnerRequest, SkipReason,
+    Substitution,
     access::expanded_variables,
     adapter::assigned_variables,
     compare::Comparison,
@@ -101,6 +102,8 @@ pub(super) struct CommandRun {
     pub(super) is_cluster_whole: bool,
     /// The error of a whole Go program that real Go would reject too.
     pub(super) go_error: Option<String>,
+    /// A row of the article's output that is wrong on any cluster, with its zero-based line.
+    pub(super) contradiction: Option<(usize, Difference)>,
     pub(super) done: bool,
 }
 
@@ -111,7 +114,13 @@ impl CommandRun {
 
     /// Returns the first error message, which may follow prompts, warnings and other output.
     pub(super) fn error_line(&self) -> Option<&String> {
-        let errors = ["Error", "panic: ", "curl: (", r#"{"level":"fatal""#];
+        let errors = [
+            "Error",
+            "error: unable",
+            "panic: ",
+            "curl: (",
+            r#"{"level":"fatal""#,
+        ];
         self.output
             .iter()
             .find(|row| errors.iter().any(|start| row.starts_with(start)))
@@ -503,6 +512,7 @@ impl ArticleChecker {
             self.evaluate_output(&outcome);
         }
         self.withdraw_uncertain_findings();
+        self.find_contradictions();
         let waits = self
             .missing_waits
             .iter()

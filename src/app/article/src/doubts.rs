@@ -6,14 +6,16 @@ use crate::{
     ArticleChecker, BlockKind, CannotRunReason, Difference, PlannedCommand, SkipReason, Verdict,
     access::{Access, CONNECTION_ERRORS},
     checker::CommandRun,
+    outages::reports_stopped_container,
     trials::find_revisions,
+    usage_lines::is_argument_name,
 };
 
 /// etcdctl's exit code for wrong arguments.
 const USAGE_ERROR: i32 = 128;
 
 /// The commands whose output is mostly about the size, addresses and load of the author's cluster.
-const CLUSTER_COMMANDS: [&str; 9] = [
+const CLUSTER_COMMANDS: [&str; 8] = [
     "alarm",
     "check",
     "defrag",
@@ -22,7 +24,6 @@ const CLUSTER_COMMANDS: [&str; 9] = [
     "move-leader",
     "snapshot",
     "version",
-    "help",
 ];
 
 /// Phrases by which the simulator says that it lacks something. A Unix tool may also reject an option that
@@ -49,7 +50,7 @@ fn contains_any(text: &str, phrases: &[&str]) -> bool {
 }
 
 /// Whether text has an ellipsis, `xxx`, or a name in angle brackets.
-fn has_placeholder(text: &str) -> bool {
+pub(crate) fn has_placeholder(text: &str) -> bool {
     let is_masked = |word: &str| {
         word == "IP"
             || word.len() > 1 && word.trim_matches(['x', 'X']).is_empty()
@@ -163,7 +164,21 @@ impl ArticleChecker {
             is_unknown && flag.is_ascii() && !has_placeholder(flag) && step.text.contains(flag)
         };
         let error = run.error_line().filter(|_| !step.shows_error());
-        if error.is_some_and(|error| rejects_literal_text(error, &step.command.line)) {
+        let is_unknown_command = |error: &str| {
+            let name = error.strip_prefix("Error: unknown command \"");
+            let name = name.and_then(|rest| rest.split('"').next());
+            name.is_some_and(|name| {
+                !may_be_template(name)
+                    && step.text.contains(name)
+                    && !is_argument_name(name)
+                    && !["command", "subcommand", "cmd"].contains(&name)
+            })
+        };
+        let is_certain = |error: &String| {
+            rejects_literal_text(error, &step.command.line)
+                || (verdict.is_finding() && is_unknown_command(error))
+        };
+        if error.is_some_and(is_certain) {
             return true;
         }
         match verdict {
@@ -189,6 +204,12 @@ impl ArticleChecker {
         let (step, run) = (&self.article.steps[index], &self.runs[index]);
         if let Some(name) = &run.unset_variable {
             return Some(SkipReason::UnsetVariable(name.clone()));
+        }
+        if paste::only_prints_help(&step.command.line) && !run.has_failed() {
+            return Some(SkipReason::HelpText);
+        }
+        if run.output.iter().any(|row| reports_stopped_container(row)) {
+            return None;
         }
         if run.has_failed()
             && let Some(reason) = self.excuse_failure(index, access)
@@ -251,8 +272,12 @@ impl ArticleChecker {
             .any(|value| value.of == paste::ClusterValueKind::Member);
         let is_unreachable = run.printed_any(&CONNECTION_ERRORS) && run.is_cluster_whole;
         let lacks_file = run.printed_any(&["o such file or directory"]);
-        (names_member || is_unreachable || lacks_file || !self.is_etcd_command(index))
-            .then_some(SkipReason::AuthorEnvironment)
+        if names_member || is_unreachable || lacks_file {
+            return Some(SkipReason::AuthorEnvironment);
+        }
+        let error = run.error_line().or(run.output.last()).cloned();
+        let error = error.unwrap_or_else(|| format!("exit {}", run.exit.unwrap_or(1)));
+        (!self.is_etcd_command(index)).then_some(SkipReason::OtherProgramFails(error))
     }
 
     fn excuse_differences(
@@ -321,14 +346,17 @@ impl ArticleChecker {
             .filter(|part| !matches!(part, Difference::Missing(..)))
             .peekable();
         let has_only_typos = changed.peek().is_some() && changed.all(is_typo);
-        let describes_cluster =
-            has_call(&CLUSTER_COMMANDS) || run.printed_any(&["Usage:", "USAGE:"]);
-        if describes_cluster
+        let is_help = run.printed_any(&["Usage:", "USAGE:"]);
+        if (is_help || has_call(&CLUSTER_COMMANDS))
             && !run.has_failed()
             && !has_only_typos
             && !differences.iter().any(is_in_table_header)
         {
-            return Some(SkipReason::AuthorEnvironment);
+            return Some(if is_help {
+                SkipReason::HelpText
+            } else {
+                SkipReason::ClusterReport
+            });
         }
         let is_waiting = is_silent && has_call(&["lock", "elect"]);
         if is_waiting || (is_watch && self.shows_unwritten_events(index)) {

@@ -6,9 +6,11 @@
 use std::collections::BTreeSet;
 
 use crate::{
-    Article, ArticleChecker, BlockKind, PlannedCommand, requirements::NEEDS_AUTHOR_MEMBERS,
+    Article, ArticleChecker, BlockKind, PlannedCommand, access::unquote,
+    requirements::NEEDS_AUTHOR_MEMBERS,
 };
 use paste::Change;
+use shell::wrapper;
 
 /// The size of the simulated cluster.
 const MEMBERS: usize = 3;
@@ -33,6 +35,13 @@ fn is_served_locally(line: &str) -> bool {
     })
 }
 
+/// Whether a row says that a command could not start, because its container is stopped or paused.
+pub(super) fn reports_stopped_container(row: &str) -> bool {
+    row.starts_with("Error response from daemon: ")
+        || row.contains("unable to upgrade connection")
+        || row.ends_with("is not running")
+}
+
 fn reports_outage(row: &str) -> bool {
     OUTAGE_PHRASES.iter().any(|phrase| row.contains(phrase))
 }
@@ -45,13 +54,18 @@ impl PlannedCommand {
         })
     }
 
-    /// Returns the number of the member in whose container the command runs.
-    pub(super) fn container_number(&self) -> Option<usize> {
-        self.command.changes.iter().find_map(|change| match change {
-            Change::Wrapper(text) if text.contains(" exec ") => {
-                text.split(' ').find_map(paste::member_number)
-            }
-            _ => None,
+    /// Returns the wrapper that the article runs the command with, such as `docker exec etcd2`, and the
+    /// container, pod or host that it names.
+    pub(super) fn host(&self) -> Option<(&str, &str)> {
+        self.command.changes.iter().find_map(|change| {
+            let Change::Host(text) = change else {
+                return None;
+            };
+            let words: Vec<&str> = text
+                .split_whitespace()
+                .filter(|word| *word != "\\")
+                .collect();
+            Some((*words.first()?, unquote(wrapper::find_host(&words)?)))
         })
     }
 
@@ -92,7 +106,7 @@ impl Article {
         };
         let numbers: BTreeSet<usize> = rows()
             .flat_map(|row| row.split(|ch: char| !ch.is_alphanumeric() && !"-_.".contains(ch)))
-            .filter_map(paste::member_number)
+            .filter_map(wrapper::member_number)
             // A larger number is a port or a part of a generated name.
             .filter(|number| *number < 10)
             .collect();
@@ -121,6 +135,10 @@ impl ArticleChecker {
     pub(super) fn depends_on_stopped_member(&self, index: usize) -> bool {
         let (step, run) = (&self.article.steps[index], &self.runs[index]);
         let shown = || step.printed.iter().map(|(_, row)| row);
+        if run.output.iter().any(|row| reports_stopped_container(row)) {
+            // The wording depends on the tool, and has the ID of the author's container.
+            return shown().any(|row| reports_stopped_container(row));
+        }
         let shows_outage = shown().any(|row| reports_outage(row));
         let has_outage = run.output.iter().any(|row| reports_outage(row));
         let earlier = || self.article.steps[..index].iter().zip(&self.runs);
@@ -155,7 +173,7 @@ impl ArticleChecker {
         }
         let names_address =
             variable.is_some() || !paste::find_addresses(&step.command.line).is_empty();
-        let is_guess = !reaches_all && (names_address || step.container_number().is_none());
+        let is_guess = !reaches_all && (names_address || step.host().is_none());
         let can_be_served = cluster.voters_up * 2 > cluster.voters || is_served_locally(line);
         shows_outage != has_outage && is_guess && can_be_served
     }

@@ -18,12 +18,25 @@ const PLAIN_TEXT_LANGUAGES: &str = " text txt plain plaintext output none nohigh
 /// Returns the line number of the first line in a block that looks like a command. In a plain text
 /// block, a sole command-like line counts only if it is the block's first line.
 pub(super) fn first_command_like_line(block: &Block) -> Option<usize> {
-    let found = block.rows.iter().filter(|(_, row)| looks_like_command(row));
+    let help = help_lines(block);
+    let found =
+        (block.rows.iter()).filter(|(line, row)| looks_like_command(row) && !help.contains(line));
     let found: Vec<usize> = found.map(|(line, _)| *line).collect();
     let first = found.first().copied()?;
     let is_plain_text = matches!(&block.kind, BlockKind::Code(text) if PLAIN_TEXT_LANGUAGES.contains(&format!(" {text} ")));
     let starts_block = block.rows.first().is_some_and(|row| row.0 == first);
     (!is_plain_text || starts_block || found.len() > 1).then_some(first)
+}
+
+/// Returns the numbers of a code block's lines that belong to a program's help.
+fn help_lines(block: &Block) -> BTreeSet<usize> {
+    if !matches!(block.kind, BlockKind::Code(_)) {
+        return BTreeSet::new();
+    }
+    let indexes = paste::find_help_lines(&block.text()).into_iter();
+    indexes
+        .filter_map(|index| Some(block.rows.get(index)?.0))
+        .collect()
 }
 
 /// Returns the number of the first prose line that looks like a typed etcdctl command, as a list of
@@ -53,6 +66,8 @@ impl Article {
                 .iter()
                 .filter(|span| !matches!(span.what, SpanKind::Command(_)));
             let rows = spans.flat_map(|span| block.rows.iter().skip(span.from).take(span.count));
+            let help = help_lines(block);
+            let rows = rows.filter(move |(line, _)| !help.contains(line));
             rows.map(|row| (row, matches!(block.kind, BlockKind::Code(_))))
         })
     }

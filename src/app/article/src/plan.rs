@@ -525,7 +525,7 @@ impl PlannedCommand {
 
 /// Whether a block is a code block that may contain shell commands. A block in a non-shell language
 /// qualifies if one of its lines starts with `etcdctl` or `etcdutl`, after any prompt.
-fn may_contain_commands(block: &Block) -> bool {
+pub(super) fn may_contain_commands(block: &Block) -> bool {
     let BlockKind::Code(language) = &block.kind else {
         return false;
     };

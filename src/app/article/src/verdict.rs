@@ -80,6 +80,13 @@ sentences! {
     Template "the reader has to fill in its arguments", "它的参数需要读者自己填写";
     HiddenPassword "it depends on a password that the article does not show", "它依赖文中没有显示的密码";
     AuthorEnvironment "the result depends on the author's members, addresses or files", "结果取决于作者的成员、地址或文件";
+    HelpText "it prints help, which differs between releases", "它输出的是帮助信息，不同版本的内容不同";
+    ClusterReport
+        "its output differs, but that depends on the size, state and etcd release of the author's cluster",
+        "输出不一致，但它取决于作者集群的规模、状态和 etcd 版本";
+    OtherProgramFails(error: String)
+        "it is not an etcd command, and may work on the author's machine. Here it fails: {error}",
+        "它不是 etcd 命令，在作者的机器上可能可以运行。在这里它失败了：{error}";
     UnclearOutput "the lines below it may not be its output", "它下面的内容不一定是它的输出";
     EditedOutput "the author has shortened or masked its output", "作者省略或遮盖了部分输出";
     ServerSetting(name: String)
@@ -100,6 +107,12 @@ sentences! {
         "wait needs a number of seconds from 1 to 3600, not \"{value}\"",
         "wait 需要 1 到 3600 之间的秒数，而不是“{value}”";
     InvalidSettings(error: String) "invalid cluster settings: {error}", "集群设置无效：{error}";
+    SecondLeader(term: String)
+        "this is a second leader in term {term}. Any member may lead, but a term has at most one leader",
+        "这是任期 {term} 中的第二个 leader。任何成员都可能是 leader，但一个任期最多只有一个";
+    UnwrittenValue(value: String)
+        "the watch shows the value \"{value}\", but nothing in the article writes it",
+        "监听输出了值“{value}”，但文中没有任何地方写入它";
     MissingFinalWait(seconds: u64)
         "the watch prints DELETE only after a lease has expired: add `sleep {seconds}` after this command",
         "租约到期后监听才会输出 DELETE，请在这条命令后加上 `sleep {seconds}`";
@@ -111,7 +124,10 @@ sentences! {
 impl Advice {
     /// Whether a page with this mistake shows an error.
     pub const fn is_error(&self) -> bool {
-        !matches!(self, Self::MissingFinalWait(_) | Self::MissingWait(_))
+        matches!(
+            self,
+            Self::UnknownOption(_) | Self::InvalidWait(_) | Self::InvalidSettings(_)
+        )
     }
 }
 
@@ -162,6 +178,9 @@ impl ArticleChecker {
         };
         if !run.done {
             return Verdict::Waits;
+        }
+        if let Some((line, difference)) = &run.contradiction {
+            return Verdict::Different(vec![(*line, difference.clone())]);
         }
         if run.command_line.is_empty() || run.skip_reason.is_some() {
             return Verdict::Elsewhere;
@@ -296,7 +315,22 @@ impl ArticleChecker {
         is_request
             || line.contains("go run ")
             || !find_calls(line).is_empty()
+            || paste::starts_etcd_tool(line)
             || looks_like_etcd_command(line)
+    }
+
+    /// Whether any etcd command ran, or any output was compared.
+    pub fn has_checked_anything(&self) -> bool {
+        (0..self.runs.len()).any(|index| match self.verdict(index) {
+            Verdict::Waits | Verdict::Elsewhere => false,
+            Verdict::Ran => {
+                let step = &self.article.steps[index];
+                let starts_script = step.command.line.contains(".sh");
+                (self.is_etcd_command(index) || starts_script)
+                    && !paste::only_prints_help(&step.command.line)
+            }
+            _ => true,
+        })
     }
 
     /// Returns what the author should change besides the commands, with zero-based line numbers.

@@ -350,8 +350,7 @@ impl Scene {
             return;
         };
         let watch_events = shell::watch_event_revisions_and_line_counts(&event);
-        let unix = self.world.config().unix + self.world.now();
-        running.program.set_clock(unix);
+        crate::terminal::script_context::update_script(&mut running.program, &self.world);
         let effects = running.program.step(event, &mut self.files);
         let first_line = self.shells[shell_index].transcript.next_id();
         self.drive_command(shell_index, effects);

@@ -30,6 +30,16 @@ sentences! {
         "已停止：含反向引用或环视的模式每行最多匹配 1,000,000 步";
     Fields "stopped: an awk record can have at most 100,000 fields", "已停止：awk 的一条记录最多有 100,000 个字段";
     Columns "stopped: xxd prints at most 4,096 bytes per line", "已停止：xxd 每行最多输出 4,096 字节";
+    Array "stopped: an array holds at most 1,000,000 elements and 64 MiB", "已停止：一个数组最多有 1,000,000 个元素，总计 64 MiB";
+    Socket
+        "stopped: /dev/tcp and /dev/udp are not simulated. To test a member, use curl HOST:PORT/health",
+        "已停止：没有模拟 /dev/tcp 和 /dev/udp。要探测成员，请使用 curl 主机:端口/health";
+    PauseSignal
+        "stopped: signals that pause a process, such as SIGSTOP, are not simulated. Use sim freeze",
+        "已停止：没有模拟 SIGSTOP 等暂停进程的信号。请使用 sim freeze";
+    GoSignal
+        "stopped: a simulated Go program can receive only SIGINT, SIGTERM and SIGKILL",
+        "已停止：模拟的 Go 程序只能接收 SIGINT、SIGTERM 和 SIGKILL";
 }
 
 /// The maximum field width in a format for `strftime`, `stat` or `find`.
@@ -39,7 +49,7 @@ impl Limit {
     /// The start of every English message.
     pub const PREFIX: &str = "stopped: ";
 
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 15] = [
         Self::EndlessInput,
         Self::DeviceBytes,
         Self::PipeBytes,
@@ -51,6 +61,10 @@ impl Limit {
         Self::Backreference,
         Self::Fields,
         Self::Columns,
+        Self::Array,
+        Self::Socket,
+        Self::PauseSignal,
+        Self::GoSignal,
     ];
 
     /// Returns the limit that a format for `strftime`, `stat` or `find` exceeds, if any.

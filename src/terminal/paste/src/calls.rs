@@ -9,7 +9,10 @@ use ctl::{
     table::{Command, Program},
     tree,
 };
-use shell::grammar::{self, is_assignment};
+use shell::{
+    grammar::{self, is_assignment},
+    wrapper,
+};
 use units::Release;
 
 /// One invocation of a program in a script.
@@ -49,7 +52,12 @@ pub(super) fn parse_invocations(text: &str) -> Vec<Invocation<'_>> {
             .iter()
             .take_while(|word| is_assignment(text_of(word).as_bytes()));
         let rest = words.split_off(leading_assignments.count());
-        let (assigned, words) = (words, rest);
+        let (assigned, mut words) = (words, rest);
+        // A wrapper that names a member may remain in a script.
+        let texts: Vec<&str> = words.iter().map(text_of).collect();
+        if !texts.is_empty() && wrapper::find_host(&texts).is_some() {
+            words.drain(..texts.len() - wrapper::innermost_command(&texts).len());
+        }
         let program = words.first().map_or("", text_of);
         let find_command = |skipped: usize| {
             let args = words.iter().skip(skipped);
@@ -274,4 +282,29 @@ pub fn runs_until_interrupted(text: &str) -> bool {
         || parse_invocations(text)
             .iter()
             .any(Invocation::runs_until_interrupted)
+}
+
+/// Whether a script does nothing but print the help of etcd, etcdctl or etcdutl.
+pub fn only_prints_help(text: &str) -> bool {
+    let calls = parse_invocations(text);
+    let Some((call, others)) = calls.split_first() else {
+        return false;
+    };
+    let words = call.words.iter().map(|word| &text[word.clone()]);
+    let words: Vec<&str> = words.take_while(|word| *word != "--").collect();
+    let is_help = match words[..] {
+        ["etcdctl" | "etcdutl"] | ["etcdctl" | "etcdutl", "help", ..] => true,
+        ["etcd" | "etcdctl" | "etcdutl", ..] => words.contains(&"--help") || words.contains(&"-h"),
+        _ => false,
+    };
+    let is_pager = |call: &Invocation<'_>| {
+        ["cat", "grep", "head", "less", "more", "tail"].contains(&call.program())
+    };
+    is_help && others.iter().all(is_pager)
+}
+
+/// Whether a script starts etcdctl or etcdutl by name, with any arguments.
+pub fn starts_etcd_tool(text: &str) -> bool {
+    let is_tool = |call: &Invocation<'_>| ["etcdctl", "etcdutl"].contains(&call.program());
+    parse_invocations(text).iter().any(is_tool)
 }

@@ -21,6 +21,9 @@ sentences! {
     Entities "decoded HTML entities", "还原了 HTML 实体";
     /// A wrapper used to reach etcd, such as `docker exec etcd`, or a `//` comment was removed.
     Wrapper(text: String) "removed {text}", "去掉了 {text}";
+    /// A wrapper that may name a member, such as `docker exec etcd2`, was removed. Holds the wrapper's
+    /// words up to the command. The command must still reach that member.
+    Host(text: String) "replaced {text} with that member's address", "{text} 改为该成员的地址";
     /// A program path or platform-specific command, such as `./etcdctl` or `docker stop etcd3`, was replaced.
     Path(text: String) "replaced {text}", "替换了 {text}";
     Api "removed ETCDCTL_API", "去掉了 ETCDCTL_API";

@@ -1,8 +1,7 @@
 //! Translates commands that stop or start a member's container, such as `docker stop etcd3`.
 
 use super::words::strip_comment;
-
-const DEFAULT_MEMBERS: usize = 3;
+use shell::wrapper::{DEFAULT_MEMBERS, member_number};
 
 const PROGRAMS: [&str; 5] = [
     "docker",
@@ -31,23 +30,6 @@ const FLAGS_WITH_VALUES: [&str; 7] = [
     "-p",
     "--project-name",
 ];
-
-/// Returns the number, from 1, of the member in a container such as `etcd2` or `demo-etcd-node2-1`.
-pub fn member_number(container: &str) -> Option<usize> {
-    let (_, rest) = ["etcd", "node", "infra"]
-        .iter()
-        .find_map(|name| container.split_once(name))?;
-    let digits = rest
-        .split(|ch: char| !ch.is_ascii_digit())
-        .find(|digits| !digits.is_empty())?;
-    match digits.parse().ok()? {
-        // This is a version, as in `etcd-v3.5`.
-        _ if rest.contains("v3") || rest.contains("3.") => None,
-        // In a cluster of `etcd0` to `etcd2`, the third member is the one that is left.
-        0 => Some(DEFAULT_MEMBERS),
-        number => Some(number),
-    }
-}
 
 /// Returns the simulator's equivalent of a command that acts on members' containers. A member that is not in
 /// `names` is identified by its number.

@@ -34,11 +34,14 @@ mod words;
 use std::collections::BTreeSet;
 
 pub use addresses::{find_addresses, member_for_address};
-pub use calls::{EtcdctlCall, find_etcdctl_calls, find_unknown_subcommand, runs_until_interrupted};
+pub use calls::{
+    EtcdctlCall, find_etcdctl_calls, find_unknown_subcommand, only_prints_help,
+    runs_until_interrupted, starts_etcd_tool,
+};
 pub use change::Change;
 pub use classify::{may_be_command, referenced_variables};
 pub use cluster_values::{ClusterValue, ClusterValueKind, find_cluster_values, replace_ranges};
-pub use containers::{member_number, sim_command_for_containers};
+pub use containers::sim_command_for_containers;
 pub use diagrams::is_diagram;
 pub use interactive_input::clean_program_input;
 pub use logs::is_log_line;
@@ -129,6 +132,14 @@ impl Parser {
     pub fn parse_code_block(&self, text: &str) -> ParsedText {
         pieces::PasteReader::new(text, true, self).split_into_pieces()
     }
+}
+
+/// Returns the 0-based indexes of the lines that belong to a program's help.
+pub fn find_help_lines(text: &str) -> Vec<usize> {
+    let (lines, _) = lines::split_lines(text);
+    (0..lines.len())
+        .filter(|at| lines[*at].is_in_help)
+        .collect()
 }
 
 /// Returns the pieces of [`Parser::parse_paste`] for an ordinary cluster.

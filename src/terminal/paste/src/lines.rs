@@ -27,6 +27,8 @@ pub(super) struct Line<'a> {
     pub(super) requires_prompt: bool,
     /// Whether the line belongs to a program's log or banner, or to a systemd unit.
     pub(super) is_in_log: bool,
+    /// Whether the line belongs to a program's help, which shows commands that are not meant to run.
+    pub(super) is_in_help: bool,
     /// The number of lines in the here-document that this line starts, including the delimiter, or
     /// 0 if it starts none.
     pub(super) heredoc_lines: usize,
@@ -64,6 +66,7 @@ pub(super) fn split_lines(text: &str) -> (Vec<Line<'_>>, LineClassifier) {
             prompt: None,
             requires_prompt: false,
             is_in_log: false,
+            is_in_help: false,
             heredoc_lines: 0,
         }
     };
@@ -98,6 +101,7 @@ pub(super) fn split_lines(text: &str) -> (Vec<Line<'_>>, LineClassifier) {
     resolve_ambiguous_prompts(&mut lines, &classifier);
     mark_logs(&mut lines, &classifier);
     mark_unit_files(&mut lines);
+    mark_help(&mut lines);
     (lines, classifier)
 }
 
@@ -110,6 +114,36 @@ fn mark_logs(lines: &mut [Line<'_>], classifier: &LineClassifier) {
             && (is_log_line(&line.text) || (is_in_log && !line.is_blank() && !is_command()));
         line.is_in_log = is_in_log;
     }
+}
+
+/// Marks the headings of a program's help, with the indented and blank lines below them.
+fn mark_help(lines: &mut [Line<'_>]) {
+    const FIRST_HEADINGS: [&str; 5] = [
+        "NAME:",
+        "USAGE:",
+        "COMMANDS:",
+        "Usage:",
+        "Available Commands:",
+    ];
+    let headings = lines.iter().filter(|line| is_heading(&line.text)).count();
+    let mut is_in_help = false;
+    for line in lines {
+        let text = line.text.trim_end();
+        let continues = text.is_empty()
+            || text.starts_with(char::is_whitespace)
+            || is_heading(text)
+            || text.starts_with("Use \"");
+        // A single `Usage:` is the author's own.
+        let starts = headings > 1 && FIRST_HEADINGS.contains(&text);
+        // Indented examples may have prompts.
+        let is_command = line.has_prompt() && !text.starts_with(char::is_whitespace);
+        is_in_help = !is_command && (starts || (is_in_help && continues));
+        line.is_in_help = is_in_help;
+    }
+}
+
+fn is_heading(line: &str) -> bool {
+    line.starts_with(|ch: char| ch.is_ascii_uppercase()) && line.trim_end().ends_with(':')
 }
 
 /// Marks the settings of a systemd unit, which look like assignments, with their continuation lines.

@@ -111,6 +111,9 @@ impl Normalizer<'_> {
                     let next = self.text[self.offset..].chars().next();
                     next.into_iter().for_each(|ch| self.copy_char(ch));
                 }
+                '#' if self.out.chars().next_back().is_none_or(char::is_whitespace) => {
+                    self.copy_comment();
+                }
                 '\'' | '"' => self.normalize_quoted(ch),
                 '“' | '”' | '„' | '‟' | '＂' if at_word_start => {
                     self.normalize_quoted('"');
@@ -132,6 +135,16 @@ impl Normalizer<'_> {
     fn copy_char(&mut self, ch: char) {
         self.out.push(ch);
         self.offset += ch.len_utf8();
+    }
+
+    /// Copies the rest of the line, which the shell ignores.
+    fn copy_comment(&mut self) {
+        let comment = self.text[self.offset..]
+            .split('\n')
+            .next()
+            .unwrap_or_default();
+        self.out.push_str(comment);
+        self.offset += comment.len();
     }
 
     fn replace_char(&mut self, ch: char, text: &str, change: Change) {
@@ -203,7 +216,8 @@ impl Normalizer<'_> {
         let ends_name = |ch: char| ch == '=' || ch.is_whitespace() || "\"'“‘".contains(ch);
         let name = &rest[dashes.len()..];
         let name = &name[..name.find(ends_name).unwrap_or(name.len())];
-        let is_ascii = rest[..dashes.len() + name.len()].is_ascii();
+        let mut chars = rest[..dashes.len() + name.len()].chars();
+        let is_ascii = !chars.any(|ch| DASHES.contains(&ch));
         let is_flag = name.starts_with(|ch: char| ch.is_ascii_alphabetic());
         // The dash in `kubectl exec POD — COMMAND` stands for `--`.
         let is_separator = name.is_empty() && self.out.contains("exec ");

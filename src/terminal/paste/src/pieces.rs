@@ -80,6 +80,20 @@ impl<'a> PasteReader<'a> {
         let mut skipped = Vec::new();
         let mut index = 0;
         while index < self.lines.len() {
+            if self.lines[index].is_in_help {
+                let follows_command = self
+                    .pieces
+                    .last()
+                    .is_some_and(|piece| piece.part != PieceKind::Aside);
+                let part = if follows_command {
+                    PieceKind::Output
+                } else {
+                    PieceKind::Aside
+                };
+                self.push_piece(index, 1, part);
+                index += 1;
+                continue;
+            }
             let parsed = self.parse_command(index);
             if parsed.is_some() && self.read.get() >= MAX_PARSED_BYTES {
                 let command = Command {

@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use super::{
     change::{Change, record_change},
+    classify::referenced_variables,
     cluster_values::mask_placeholders,
     containers::sim_command_for_containers,
 };
@@ -86,7 +87,7 @@ pub(super) fn rewrite_for_simulator(
         let found = grammar::simple_command_ranges(&mask_placeholders(&text));
         let wrapper_removed = changes
             .iter()
-            .any(|change| matches!(change, Change::Wrapper(_)));
+            .any(|change| matches!(change, Change::Wrapper(_) | Change::Host(_)));
         let edits = found.iter().filter_map(|words| {
             let is_assignment_word =
                 |range: &&Range<usize>| is_assignment(text[(**range).clone()].as_bytes());
@@ -130,7 +131,7 @@ pub(super) fn rewrite_for_simulator(
 fn only_opens_shell(text: &str, changes: &[Change]) -> bool {
     let wrapper_removed = changes
         .iter()
-        .any(|change| matches!(change, Change::Wrapper(_)));
+        .any(|change| matches!(change, Change::Wrapper(_) | Change::Host(_)));
     let mut words = text.split_whitespace();
     let program = words.next().unwrap_or_default();
     let name = program.rsplit('/').next().unwrap_or_default();
@@ -200,7 +201,14 @@ impl SimpleCommand<'_> {
             Some(range) => range.start,
             None => self.words.last()?.end,
         };
-        let change = Change::Wrapper(self.text[start..end].trim_end().to_owned());
+        let text = self.text[start..end].trim_end().to_owned();
+        let host = wrapper::find_host(&words).filter(|_| !self.on_node);
+        let change = match host.filter(|host| self.may_name_member(host)) {
+            // Only the shell can tell which of several commands goes to which member.
+            Some(_) if !self.is_whole_script() && inner < words.len() => return None,
+            Some(_) => Change::Host(text),
+            None => Change::Wrapper(text),
+        };
         let replacement = assigned
             .iter()
             .map(|assignment| format!("{assignment} "))
@@ -227,6 +235,26 @@ impl SimpleCommand<'_> {
             }
         }
         Some(edit)
+    }
+
+    /// Whether the command is the only one, and is not inside a loop or a function.
+    fn is_whole_script(&self) -> bool {
+        let first = self.assignments.first().or(self.words.first());
+        self.is_only_command
+            && first.is_some_and(|first| self.text[..first.start].trim().is_empty())
+    }
+
+    /// Whether a container, pod or host may be a member's. In a script, a variable counts only if the
+    /// script sets it, because an article may leave that to the reader.
+    fn may_name_member(&self, host: &str) -> bool {
+        let is_set = |name: &String| {
+            self.text.contains(&format!("for {name} in")) || self.text.contains(&format!("{name}="))
+        };
+        let has_variable = host.contains('$');
+        wrapper::member_number(host).is_some()
+            || (has_variable && (self.is_whole_script() || host.contains("$1")))
+            || (has_variable && wrapper::member_number(&format!("{host}1")).is_some())
+            || referenced_variables(host).iter().any(is_set)
     }
 
     /// Returns an edit that replaces a command such as `docker stop etcd3` with the simulator's.
@@ -416,6 +444,12 @@ impl SimpleCommand<'_> {
             let mut changes = Vec::new();
             let rewritten = rewrite_for_simulator(&inner, &mut changes, self.on_node);
             let from = self.words[index].end - value.len() + 1;
+            if changes
+                .iter()
+                .any(|change| matches!(change, Change::Host(text) if !text.contains('$')))
+            {
+                return None;
+            }
             let change = changes.into_iter().next()?;
             Some(Edit {
                 range: from..from + inner.len(),

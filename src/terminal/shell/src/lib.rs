@@ -22,7 +22,8 @@ pub mod wrapper;
 
 pub use complete::{CompletionItem, CompletionSource, Completions, complete, complete_path};
 pub use interpreter::{
-    Interpreter, InterpreterState, Memory, PipeWrite, ShellNotice, SimCommandResult, StartOptions,
+    Interpreter, InterpreterState, Member, MemberPower, Memory, PendingSignal, PipeWrite,
+    ShellNotice, SimCommandResult, StartOptions,
 };
 pub use known::{is_known_command, is_kubernetes_node_program};
 pub use variables::Variable;
@@ -287,6 +288,14 @@ impl Job {
         !self.context.ended
             && !self.context.login.is_pending()
             && self.running.runs_until_interrupted()
+    }
+
+    /// Whether the real program is a Go binary. Go's runtime handles signals itself.
+    const fn is_written_in_go(&self) -> bool {
+        matches!(
+            self.running,
+            ProgramState::Ctl(_) | ProgramState::Program(_)
+        )
     }
 
     fn sender(&self, process: u32) -> Sender {

@@ -34,7 +34,13 @@ pub struct Variable {
     /// The case conversion applied on assignment: `Some(true)` for upper case (`declare -u`),
     /// `Some(false)` for lower case (`declare -l`).
     pub uppercase: Option<bool>,
+    /// The total length of an array's values.
+    pub(crate) element_bytes: usize,
 }
+
+/// The limits of one array, as [`programs::Limit::Array`] states them.
+const MAX_ARRAY_ELEMENTS: usize = 1_000_000;
+const MAX_ARRAY_BYTES: usize = 64 << 20;
 
 /// The value of `$PATH` until it is assigned.
 pub(crate) const DEFAULT_PATH: &str = "/usr/local/bin:/usr/bin:/bin";
@@ -73,6 +79,49 @@ impl Variable {
         }
     }
 
+    pub(crate) const fn element_count(&self) -> usize {
+        match &self.value {
+            Value::Text(_) => 1,
+            Value::Array(list) => list.len(),
+            Value::Associative(table) => table.len(),
+        }
+    }
+
+    /// Returns the index after the last element.
+    pub(crate) fn next_index(&self) -> u64 {
+        match &self.value {
+            Value::Text(_) => 1,
+            Value::Array(list) => list
+                .last_at_or_before(&u64::MAX)
+                .map_or(0, |(index, _)| index.saturating_add(1)),
+            Value::Associative(_) => 0,
+        }
+    }
+
+    /// Whether the array stays within its limits if `text` is added.
+    pub(crate) const fn has_room_for(&self, text: &str) -> bool {
+        self.element_count() < MAX_ARRAY_ELEMENTS
+            && self.element_bytes + text.len() <= MAX_ARRAY_BYTES
+    }
+
+    /// Turns the variable into an empty array.
+    pub(crate) fn clear_elements(&mut self, is_associative: bool) {
+        self.element_bytes = 0;
+        self.value = if is_associative {
+            Value::Associative(Map::new())
+        } else {
+            Value::Array(Map::new())
+        };
+    }
+
+    /// Returns all values, in the order in which bash lists them.
+    pub(crate) fn values(&self) -> Vec<&str> {
+        match &self.value {
+            Value::Array(list) => list.values().map(String::as_str).collect(),
+            _ => self.entries().into_iter().map(|(_, text)| text).collect(),
+        }
+    }
+
     /// Returns all `(key, value)` pairs, in the order in which bash lists them.
     pub(crate) fn entries(&self) -> Vec<(String, &str)> {
         match &self.value {
@@ -95,11 +144,7 @@ impl Variable {
 
     /// Returns all element values joined with spaces, for display.
     pub fn joined_values(&self) -> String {
-        let all = self
-            .entries()
-            .into_iter()
-            .map(|(_, value)| value.to_owned());
-        all.collect::<Vec<_>>().join(" ")
+        self.values().join(" ")
     }
 
     /// Adds the value to `hash`, including the keys of an array.
@@ -120,37 +165,43 @@ impl Variable {
             Some(false) => text.to_lowercase(),
             None => text,
         };
-        match (&mut self.value, key) {
-            (Value::Text(old), None) => *old = text,
-            (Value::Text(old), Some(key)) => {
+        let length = text.len();
+        let index = || {
+            key.and_then(|key| key.parse().ok())
+                .unwrap_or(DEFAULT_INDEX)
+        };
+        let replaced = match &mut self.value {
+            Value::Text(old) if key.is_none() => return *old = text,
+            Value::Text(old) => {
                 let mut list = Map::new();
+                self.element_bytes = old.len();
                 if !old.is_empty() {
                     list.insert(DEFAULT_INDEX, std::mem::take(old));
                 }
-                list.insert(key.parse().unwrap_or(DEFAULT_INDEX), text);
+                let replaced = list.insert(index(), text);
                 self.value = Value::Array(list);
+                replaced
             }
-            (Value::Array(list), key) => {
-                let key = key.map_or(DEFAULT_INDEX, |key| key.parse().unwrap_or(DEFAULT_INDEX));
-                list.insert(key, text);
-            }
-            (Value::Associative(table), key) => {
-                drop(table.insert(key.unwrap_or("0").to_owned(), text));
-            }
-        }
+            Value::Array(list) => list.insert(index(), text),
+            Value::Associative(table) => table.insert(key.unwrap_or("0").to_owned(), text),
+        };
+        self.element_bytes += length;
+        self.forget_element(replaced);
     }
 
     /// Removes the element at `key`. A string variable is emptied instead.
     pub(crate) fn remove_element(&mut self, key: &str) {
-        match &mut self.value {
-            Value::Text(text) => text.clear(),
-            Value::Array(list) => drop(
-                key.parse()
-                    .ok()
-                    .and_then(|number: u64| list.remove(&number)),
-            ),
-            Value::Associative(table) => drop(table.remove(key)),
-        }
+        let removed = match &mut self.value {
+            Value::Text(text) => return text.clear(),
+            Value::Array(list) => key.parse().ok().and_then(|index: u64| list.remove(&index)),
+            Value::Associative(table) => table.remove(key),
+        };
+        self.forget_element(removed);
+    }
+
+    fn forget_element(&mut self, removed: Option<String>) {
+        let length = removed.map_or(0, |text| text.len());
+        self.element_bytes = self.element_bytes.saturating_sub(length);
     }
 }
 

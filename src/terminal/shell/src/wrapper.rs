@@ -17,6 +17,11 @@ struct Wrapper {
     target_operands: usize,
 }
 
+const KUBERNETES_CLIENTS: &str = "kubectl oc k k3s microk8s minikube";
+
+/// The number of members in the default cluster.
+pub const DEFAULT_MEMBERS: usize = 3;
+
 const WRAPPERS: [Wrapper; 6] = [
     Wrapper {
         names: "sudo doas",
@@ -44,7 +49,7 @@ const WRAPPERS: [Wrapper; 6] = [
         target_operands: 1,
     },
     Wrapper {
-        names: "kubectl oc k k3s microk8s minikube",
+        names: KUBERNETES_CLIENTS,
         subcommand: "exec",
         value_options: "-n --namespace -c --container --context --kubeconfig --cluster --user -s --server \
                 -p --pod --pod-running-timeout",
@@ -78,6 +83,56 @@ pub fn may_be_wrapper(word: &str, line: &str) -> bool {
 /// The index is `words.len()` if no command follows, as when the wrapper only opens a shell.
 /// Returns `None` if `words` is not a wrapper invocation.
 pub fn find_wrapped_command(words: &[&str]) -> Option<(usize, Vec<String>)> {
+    parse_wrapper(words, &mut None)
+}
+
+/// Returns the container, pod or host in which a wrapper runs its command.
+pub fn find_host<'a>(words: &[&'a str]) -> Option<&'a str> {
+    let mut host = None;
+    parse_wrapper(words, &mut host).and(host)
+}
+
+pub fn is_kubernetes_client(program: &str) -> bool {
+    is_one_of(program, KUBERNETES_CLIENTS)
+}
+
+/// Returns the number, from 1, of the member in a container such as `etcd2` or `demo-etcd-node2-1`.
+pub fn member_number(container: &str) -> Option<usize> {
+    let (_, rest) = ["etcd", "node", "infra"]
+        .iter()
+        .find_map(|name| container.split_once(name))?;
+    let digits = rest
+        .split(|ch: char| !ch.is_ascii_digit())
+        .find(|digits| !digits.is_empty())?;
+    let starts_with_digit = |text: &str| text.starts_with(|ch: char| ch.is_ascii_digit());
+    match digits.parse().ok()? {
+        // This is a version, as in `etcd-v3.5`.
+        _ if rest.contains("v3") || rest.split("3.").skip(1).any(starts_with_digit) => None,
+        // In a cluster of `etcd0` to `etcd2`, the third member is the one that is left.
+        0 => Some(DEFAULT_MEMBERS),
+        number => Some(number),
+    }
+}
+
+/// Returns the index among `names` of the member that runs in a container, pod or host.
+pub fn find_member(host: &str, names: &[&str]) -> Option<usize> {
+    let host = host.rsplit(['@', '/']).next().unwrap_or(host);
+    let is_named = |name: &&str| *name == host || host.strip_prefix("etcd-") == Some(name);
+    let numbered = || Some(member_number(host)? - 1).filter(|index| *index < names.len());
+    names.iter().position(is_named).or_else(numbered)
+}
+
+/// Whether `HOST:PORT` is etcd's default port on the client's own machine.
+pub fn is_default_local_address(address: &str) -> bool {
+    let host = address.strip_suffix(":2379");
+    host.is_some_and(|host| ["127.0.0.1", "localhost", "0.0.0.0", "[::1]", ""].contains(&host))
+}
+
+/// Does the work of [`find_wrapped_command`], and stores the wrapper's operand in `host`.
+fn parse_wrapper<'a>(
+    words: &[&'a str],
+    host: &mut Option<&'a str>,
+) -> Option<(usize, Vec<String>)> {
     let wrapper = (WRAPPERS.iter()).find(|wrapper| is_one_of(words[0], wrapper.names))?;
     let (mut index, mut operands_left, mut assignments) = (1, wrapper.target_operands, Vec::new());
     let mut subcommand = wrapper.subcommand;
@@ -101,6 +156,7 @@ pub fn find_wrapped_command(words: &[&str]) -> Option<(usize, Vec<String>)> {
             return Some((index, assignments));
         } else {
             operands_left -= 1;
+            *host = Some(word);
         }
         index += 1;
     }

@@ -5,7 +5,11 @@ use std::ops::Range;
 
 use super::{Adapter, Context};
 use paste::ClusterValue;
-use sim::{MembershipState, Power};
+use shell::{
+    grammar::{is_assignment, simple_command_ranges},
+    wrapper,
+};
+use sim::{MembershipState, Node, Power};
 
 const LOCAL_HOSTS: [&str; 5] = ["127.0.0.1", "localhost", "0.0.0.0", "[::1]", ""];
 const DEFAULT_PORT: &str = "2379";
@@ -84,20 +88,80 @@ impl Context<'_> {
     }
 }
 
-/// Returns the edit that sends `docker exec etcd2 etcdctl …` to the second member, if the first one is not
-/// responding. Otherwise, any member will do.
-pub(super) fn container_endpoint(context: &Context<'_>) -> Option<(Range<usize>, String)> {
-    const PROGRAM: &str = "etcdctl ";
-    let number = context.step.container_number()?;
-    let world = context.session.world();
-    let has_endpoint = !paste::find_addresses(context.line()).is_empty()
-        || context
-            .session
-            .variable(context.shell, "ETCDCTL_ENDPOINTS")
-            .is_some();
-    let url = &world.node(number - 1)?.member().client_url;
-    (context.line().starts_with(PROGRAM) && !has_endpoint && world.node(0)?.power() != Power::Up)
-        .then(|| (0..PROGRAM.len(), format!("{PROGRAM}--endpoints={url} ")))
+impl Context<'_> {
+    /// Returns the member that runs in a container, pod or host.
+    fn member_on(&self, host: &str) -> Option<&Node> {
+        let world = self.session.world();
+        let names: Vec<&str> = world.nodes().map(|node| &*node.member().name).collect();
+        let host = host.rsplit('@').next().unwrap_or(host);
+        world.node(wrapper::find_member(&self.expand(host)?, &names)?)
+    }
+
+    /// Returns the member on whose host the article runs the command.
+    fn own_member(&self) -> Option<&Node> {
+        self.member_on(self.step.host()?.1)
+    }
+
+    /// Returns the member that an address means on a member's host, if its name or port tells.
+    fn member_seen_from_host(&self, authority: &str) -> Option<&Node> {
+        let own = self.own_member()?;
+        if wrapper::is_default_local_address(authority) {
+            return Some(own);
+        }
+        self.member_on(authority.strip_suffix(":2379")?)
+    }
+}
+
+fn address_of(node: &Node) -> &str {
+    let url = &node.member().client_url;
+    url.rsplit("://").next().unwrap_or(url)
+}
+
+/// Returns the edits that send the commands of `docker exec etcd2 …` to the second member. If its container
+/// is stopped, they put `docker exec` back, so that the command fails.
+pub(super) fn edits_for_host(context: &Context<'_>) -> Vec<(Range<usize>, String)> {
+    let (Some((program, _)), Some(node)) = (context.step.host(), context.own_member()) else {
+        return Vec::new();
+    };
+    let (line, address) = (context.line(), address_of(node));
+    let has_variable = (context.session)
+        .variable(context.shell, "ETCDCTL_ENDPOINTS")
+        .is_some();
+    let is_default =
+        !has_variable && context.session.default_endpoint(context.shell) == Some(address);
+    let edit = |words: Vec<Range<usize>>| {
+        let text = &line[words.first()?.start..words.last()?.end];
+        let name = words
+            .into_iter()
+            .find(|word| !is_assignment(line[word.clone()].as_bytes()))?;
+        let (at, inserted) = if node.power() != Power::Up && program != "ssh" {
+            let is_kubernetes = wrapper::is_kubernetes_client(program);
+            let (program, end) = if is_kubernetes {
+                ("kubectl", " --")
+            } else {
+                ("docker", "")
+            };
+            (
+                name.start,
+                format!("{program} exec {}{end} ", node.member().name),
+            )
+        } else if &line[name.clone()] != "etcdctl"
+            || is_default
+            || !paste::find_addresses(text).is_empty()
+        {
+            return None;
+        } else if has_variable {
+            // etcdctl rejects a flag together with its variable.
+            (name.start, format!("ETCDCTL_ENDPOINTS={address} "))
+        } else {
+            (name.end, format!(" --endpoints={address}"))
+        };
+        Some((at..at, inserted))
+    };
+    simple_command_ranges(line)
+        .into_iter()
+        .filter_map(edit)
+        .collect()
 }
 
 impl Adapter {
@@ -175,7 +239,13 @@ impl Adapter {
         let is_dead = context.shows(&UNREACHABLE)
             && !context.line().contains(',')
             && !self.author.knows_host(authority);
-        let mapped = if is_ours || is_dead || authority.parse::<u32>().is_ok() {
+        // A list with the ports of the simulated members already means those.
+        let named = context
+            .member_seen_from_host(authority)
+            .filter(|_| !context.line().contains(":22379") && !context.line().contains(":32379"));
+        let mapped = if let Some(node) = named {
+            address_of(node)
+        } else if is_ours || is_dead || authority.parse::<u32>().is_ok() {
             authority
         } else if port.is_empty() && context.line().contains("for ") {
             // The body of the loop adds the port.

@@ -140,7 +140,7 @@ impl Adapter {
                 substitutions.push(substitution);
             }
         }
-        edits.extend(addresses::container_endpoint(context));
+        edits.extend(addresses::edits_for_host(context));
         let edits: Vec<_> = edits
             .iter()
             .map(|(range, text)| (range.clone(), text.as_str()))

@@ -1,6 +1,9 @@
 //! Predicts how the adapter will change a text, so that the user can see and override it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::Range,
+};
 
 use super::{Adapter, Context, addresses::assigned_variables, grants_lease};
 use crate::{Article, PlannedCommand};
@@ -26,6 +29,8 @@ pub struct Preview {
     pub setup: Vec<String>,
     /// For each command, the values that may belong to the author's cluster.
     pub values: Vec<Vec<ClusterValue>>,
+    /// For each command, the insertions that send it to the member that its `docker exec` or `ssh` named.
+    pub host_edits: Vec<Vec<(Range<usize>, String)>>,
     /// The distinct values that need a replacement.
     pub proposals: Vec<(ClusterValue, Proposal)>,
     /// Whether the commands can be typed ahead, because there is nothing to rewrite or to learn.
@@ -35,6 +40,7 @@ pub struct Preview {
 fn is_plain(step: &PlannedCommand) -> bool {
     let (command, line) = (&step.command, &step.command.line);
     step.printed.is_empty()
+        && step.host().is_none()
         && !command.holds
         && command.typed.is_empty()
         && !grants_lease(line)
@@ -88,6 +94,9 @@ impl Adapter {
                     .extend(proposal.map(|proposal| (value.clone(), proposal)));
             }
             preview.values.push(values);
+            preview
+                .host_edits
+                .push(super::addresses::edits_for_host(&context));
             produced.extend(grants_lease(line).then_some(ClusterValueKind::Lease));
             let lists_members =
                 line.contains("member add") || context.shows(&["started", "ENDPOINT"]);

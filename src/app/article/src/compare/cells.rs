@@ -79,7 +79,7 @@ pub(super) fn parse_header(line: &str) -> Option<Vec<String>> {
 
 /// Lowercases a label and removes punctuation and spaces, so that it is the same in every output
 /// format.
-fn normalize_label(label: &str) -> String {
+pub(super) fn normalize_label(label: &str) -> String {
     let letters = label.chars().filter(|ch| ch.is_alphanumeric());
     letters.collect::<String>().to_lowercase()
 }

@@ -6,11 +6,13 @@ mod align;
 mod author;
 mod cells;
 mod json;
+mod leaders;
 
 pub(super) use align::is_elision_marker;
 pub(super) use author::AuthorCluster;
 pub use cells::ClusterValueKind;
 pub(crate) use cells::parse_id;
+pub(crate) use leaders::find_leader_claims;
 
 use std::ops::Range;
 

@@ -55,6 +55,11 @@ impl Session {
         self.scene.shell(name).map(Shell::state)
     }
 
+    /// Returns the endpoints that a shell's commands use unless they name others.
+    pub fn default_endpoint(&self, shell: &str) -> Option<&str> {
+        Some(&self.scene.shell(shell)?.endpoint)
+    }
+
     /// Returns the start of the command line that runs in the foreground of `shell`, if any.
     pub fn running_title(&self, shell: &str) -> Option<String> {
         Some(self.scene.shell(shell)?.running.as_ref()?.title.clone())

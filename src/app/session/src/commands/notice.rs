@@ -48,6 +48,9 @@ sentences! {
     UserNotSimulated(user: String)
         "note: the user \"{user}\" is not simulated, so the command runs as the current user",
         "提示：没有模拟用户 {user}，命令以当前用户的身份运行";
+    HostIsNoMember(host: String, member: String)
+        "note: \"{host}\" is not the name of a member, so the command uses \"{member}\"",
+        "提示：{host} 不是成员的名称，命令使用的是 {member}";
     VariableNotSimulated(name: String)
         "the command line was stopped, because etcdscope lacks bash's variable \"{name}\"",
         "命令行已中止：etcdscope 没有 bash 的 {name} 变量";

@@ -3,11 +3,14 @@
 
 use std::sync::Arc;
 
-use crate::{scene::Scene, terminal::shell::RunningCommand};
-use ::shell::Interpreter;
+use crate::{
+    scene::Scene,
+    terminal::{script_context::update_script, shell::RunningCommand},
+};
+use ::shell::PendingSignal;
 use ctl::{
     Note,
-    job::{Effect, Event, Output, Signal},
+    job::{Effect, Event, Output},
 };
 use sim::Owner;
 use units::Files;
@@ -46,12 +49,14 @@ impl Scene {
             }
         }
         if keeps_running {
-            self.shell_mut(shell_index).background.push(running);
+            let shell = self.shell_mut(shell_index);
+            shell.background.push(running);
+            shell.share_background_pids();
         } else {
             self.frozen.remove(&running.run);
             self.world.remove_job(Owner(running.run));
         }
-        self.signal_background_jobs(shell_index, kills);
+        self.deliver_signals(shell_index, kills);
     }
 
     /// Returns the shell index and job index of the background job with run number `run`, if there
@@ -87,9 +92,8 @@ impl Scene {
         (shell_index, job_index): (usize, usize),
         resume: impl FnOnce(&mut RunningCommand, &mut Files) -> Vec<Effect>,
     ) {
-        let unix = self.world.config().unix + self.world.now();
         let mut running = self.shell_mut(shell_index).background.remove(job_index);
-        running.program.set_clock(unix);
+        update_script(&mut running.program, &self.world);
         let effects = resume(&mut running, &mut self.files);
         self.apply_background_effects((shell_index, job_index), running, effects);
     }
@@ -164,6 +168,7 @@ impl Scene {
             None => shell.background_output.merge(printed),
         }
         let finished = running.program.have_all_processes_exited();
+        let signals = running.program.take_pending_signals();
         let mut ended: Vec<(u64, i32)> = running.program.exit_statuses().collect();
         ended.retain(|(number, status)| shell.memory.state.record_job_exit(*number, *status));
         if finished {
@@ -172,16 +177,25 @@ impl Scene {
         } else {
             shell.background.insert(job_index, running);
         }
-        // The foreground command may be waiting for this job.
+        if finished || !ended.is_empty() {
+            self.announce_ended_jobs(shell_index, &ended);
+        }
+        self.deliver_signals(shell_index, signals);
+    }
+
+    /// Tells a shell's other command lines that background jobs have ended.
+    fn announce_ended_jobs(&mut self, shell_index: usize, ended: &[(u64, i32)]) {
         let shell = Arc::make_mut(&mut self.shells[shell_index]);
         let has_background_jobs = shell.has_background_jobs();
-        let foreground = shell.running.as_mut().map(|running| &mut running.program);
-        let needs_notice = |interpreter: &&mut Interpreter| {
-            finished || (!ended.is_empty() && interpreter.is_waiting_for_jobs())
-        };
-        if let Some(script) = foreground.filter(needs_notice) {
-            let effects =
-                script.sync_with_other_scripts(has_background_jobs, &ended, &mut self.files);
+        shell.share_background_pids();
+        // The foreground command may be waiting for them.
+        if let Some(running) = &mut shell.running {
+            update_script(&mut running.program, &self.world);
+            let effects = (running.program).sync_with_other_scripts(
+                has_background_jobs,
+                ended,
+                &mut self.files,
+            );
             self.drive_command(shell_index, effects);
             self.start_queued_commands(shell_index);
         }
@@ -192,16 +206,23 @@ impl Scene {
     pub(crate) fn forward_kill_signals(&mut self, shell_index: usize) {
         let running = self.shell_mut(shell_index).running.as_mut();
         let kills = running.map_or_else(Vec::new, |running| running.program.take_pending_signals());
-        self.signal_background_jobs(shell_index, kills);
+        self.deliver_signals(shell_index, kills);
     }
 
-    fn signal_background_jobs(&mut self, shell_index: usize, kills: Vec<(u64, Signal)>) {
-        for (number, signal) in kills {
-            let count = self.shells[shell_index].background.len();
-            for job_index in (0..count).rev() {
-                let mut running = self.shell_mut(shell_index).background.remove(job_index);
-                let effects = running.program.signal_pid(number, signal, &mut self.files);
-                self.apply_background_effects((shell_index, job_index), running, effects);
+    /// Delivers each signal to the command line of this shell that runs its target.
+    fn deliver_signals(&mut self, shell_index: usize, signals: Vec<PendingSignal>) {
+        for signal in signals {
+            let shell = Arc::make_mut(&mut self.shells[shell_index]);
+            let is_target = |job: &RunningCommand| job.program.is_target_of(&signal);
+            if let Some(job_index) = shell.background.iter().position(is_target) {
+                self.resume_background_job((shell_index, job_index), |job, files| {
+                    job.program.receive_signal(signal, files)
+                });
+            } else if let Some(running) = shell.running.as_mut().filter(|job| is_target(job)) {
+                update_script(&mut running.program, &self.world);
+                let effects = running.program.receive_signal(signal, &mut self.files);
+                self.drive_command(shell_index, effects);
+                self.start_queued_commands(shell_index);
             }
         }
     }

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use super::script_context::{members_for_script, update_script};
 use crate::{
     Command, Refusal,
     commands::{self, CommandError, CompleteCommand, Notice, SimCommand, WaitCondition},
@@ -296,6 +297,8 @@ impl Scene {
             launch: self.launch_settings(location.shell_index),
             run: location.record.run,
             others: shell.has_background_jobs(),
+            other_pids: shell.background_pids(),
+            members: members_for_script(&self.world),
         };
         let (program, effects) = if shell.name == shell::SCRIPT_SHELL {
             Interpreter::start(begin, &mut self.files)
@@ -445,7 +448,10 @@ impl Scene {
                 }
                 Vec::new()
             }
-            None => running.program.finish_sim_command(granted, &mut self.files),
+            None => {
+                update_script(&mut running.program, &self.world);
+                running.program.finish_sim_command(granted, &mut self.files)
+            }
         };
         self.shell_mut(shell_index).running = Some(running);
         effects
@@ -486,6 +492,7 @@ impl Scene {
     fn return_sim_result(&mut self, shell_index: usize, result: SimCommandResult) -> Vec<Effect> {
         let running = self.shell_mut(shell_index).running.take();
         running.map_or_else(Vec::new, |mut running| {
+            update_script(&mut running.program, &self.world);
             let effects = running.program.finish_sim_command(result, &mut self.files);
             self.shell_mut(shell_index).running = Some(running);
             effects

@@ -14,6 +14,7 @@ pub(crate) mod line_budget;
 pub(crate) mod notices;
 pub(crate) mod precheck;
 pub(crate) mod printing;
+pub(crate) mod script_context;
 pub(crate) mod shell;
 pub(crate) mod shell_copy;
 pub(crate) mod shell_kinds;

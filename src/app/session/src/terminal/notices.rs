@@ -18,6 +18,7 @@ impl Scene {
                     Notice::VariablesDropped(launcher, names)
                 }
                 ShellNotice::UnknownUser(user) => Notice::UserNotSimulated(user),
+                ShellNotice::UnknownHost { host, member } => Notice::HostIsNoMember(host, member),
             };
             self.print_notice(shell_index, &notice);
         }

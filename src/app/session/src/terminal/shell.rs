@@ -181,6 +181,20 @@ impl Shell {
             .any(|job| !job.program.only_reads_shell_output())
     }
 
+    /// Returns the PIDs of the processes that earlier command lines have left running.
+    pub(crate) fn background_pids(&self) -> Arc<[u64]> {
+        let jobs = self.background.iter();
+        jobs.flat_map(|job| job.program.pids()).collect()
+    }
+
+    /// Tells each running command line which processes `kill` can reach in the others.
+    pub(crate) fn share_background_pids(&mut self) {
+        let pids = self.background_pids();
+        for job in self.background.iter_mut().chain(&mut self.running) {
+            job.program.set_other_pids(Arc::clone(&pids));
+        }
+    }
+
     /// Returns the value of a shell variable, or `None` if it is unset.
     pub(crate) fn variable(&self, name: &str) -> Option<&str> {
         self.memory.get(name)

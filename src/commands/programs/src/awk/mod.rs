@@ -283,6 +283,9 @@ impl Awk {
         }
         self.finished = true;
         self.streams.close_all(work);
+        if self.streams.failed {
+            self.status = 2;
+        }
     }
 
     /// Runs the program until it needs more input or finishes.

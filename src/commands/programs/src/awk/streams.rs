@@ -19,6 +19,8 @@ pub(super) struct Streams {
     /// `(is_command, text written so far)`.
     outputs: BTreeMap<Bytes, (bool, Vec<u8>)>,
     read: BTreeMap<Bytes, RecordReader>,
+    /// Whether a file could not be written.
+    pub(super) failed: bool,
 }
 
 /// Splits a shell pipeline into its commands, each a list of arguments. Returns `None` if it uses
@@ -125,11 +127,12 @@ impl Streams {
 
     /// Writes the buffered output of every open file to the file system, so that other commands can
     /// read it.
-    fn flush(&self, work: &mut Work<'_>) {
+    fn flush(&mut self, work: &mut Work<'_>) {
         for (name, (is_command, text)) in &self.outputs {
             if !is_command && let Err(error) = work.files.write(name, text.clone()) {
                 let (name, why) = (crate::lossy_text(name), crate::strerror(error));
                 work.print_error("awk", &format!("fatal: cannot write to `{name}': {why}"));
+                self.failed = true;
             }
         }
     }

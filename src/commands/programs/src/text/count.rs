@@ -217,7 +217,8 @@ impl Uniq {
         out.push(b'\n');
     }
 
-    pub(super) fn finish(&mut self, work: &mut Work<'_>) {
+    /// Returns the exit status.
+    pub(super) fn finish(&mut self, work: &mut Work<'_>) -> u8 {
         self.print_previous_line(work);
         if let Some(path) = &self.output_path
             && let Err(error) = work
@@ -226,6 +227,8 @@ impl Uniq {
         {
             let why = crate::strerror(error);
             work.print_error("uniq", &format!("{}: {why}", lossy_text(path)));
+            return 1;
         }
+        0
     }
 }

@@ -3,7 +3,7 @@
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 
 use super::{InputEvent, ProgramState, StartedProgram, cat_head_tail::owned_operands};
-use crate::{Work, lossy_text, options, quote_path, strerror};
+use crate::{Work, lossy_text, options, strerror};
 
 /// The settings of a running `cut -d SEP -f LIST` or `cut -c LIST`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -358,11 +358,14 @@ impl Base64 {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Tee {
     paths: Vec<Vec<u8>>,
+    /// Whether a file could not be opened or written.
+    pub(super) failed: bool,
 }
 
 pub(crate) fn tee(work: &mut Work<'_>, args: &[Vec<u8>]) -> StartedProgram {
     let options = options::parse_options(work, "tee", "a=append | i=ignore-interrupts", args)?;
     let mut paths = owned_operands(&options);
+    let count = paths.len();
     paths.retain(|path| {
         let old = work.files.read(path).unwrap_or_default();
         let initial = if options.has_any("a") {
@@ -376,20 +379,23 @@ pub(crate) fn tee(work: &mut Work<'_>, args: &[Vec<u8>]) -> StartedProgram {
         }
         opened.is_ok()
     });
-    Some((ProgramState::Tee(Tee { paths }), Vec::new()))
+    let failed = paths.len() < count;
+    Some((ProgramState::Tee(Tee { paths, failed }), Vec::new()))
 }
 
 impl Tee {
-    pub(super) fn feed(&self, work: &mut Work<'_>, event: InputEvent<'_>) -> bool {
+    pub(super) fn feed(&mut self, work: &mut Work<'_>, event: InputEvent<'_>) -> bool {
         if let InputEvent::Text(text) = event {
             work.out.extend_from_slice(text);
-            for path in &self.paths {
+            self.paths.retain(|path| {
                 let old = work.files.read(path).unwrap_or_default();
-                if let Err(error) = work.files.write(path, [&old, text].concat()) {
-                    let text = format!("{}: {}", quote_path(path), strerror(error));
-                    work.print_error("tee", &text);
+                let written = work.files.write(path, [&old, text].concat());
+                if let Err(error) = written {
+                    work.print_error("tee", &format!("{}: {}", lossy_text(path), strerror(error)));
+                    self.failed = true;
                 }
-            }
+                written.is_ok()
+            });
         }
         true
     }

@@ -368,7 +368,8 @@ impl Filter {
         match &mut self.program {
             ProgramState::Grep(grep) => return grep.exit_status(self.status),
             ProgramState::Wc(wc) => wc.total(work),
-            ProgramState::Uniq(uniq) => uniq.finish(work),
+            ProgramState::Uniq(uniq) => self.status = self.status.max(uniq.finish(work)),
+            ProgramState::Tee(tee) if tee.failed => return 1,
             ProgramState::Sed(sed) => {
                 sed.end(work);
                 self.status = self.status.max(sed.status);

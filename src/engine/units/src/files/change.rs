@@ -9,6 +9,9 @@ use super::{
 };
 use crate::{Micros, StateHash};
 
+/// The device on which every write fails.
+const DEV_FULL: &[u8] = b"/dev/full";
+
 impl Files {
     /// Writes a file, replacing its contents if it exists.
     ///
@@ -18,6 +21,10 @@ impl Files {
     pub fn write(&mut self, path: &[u8], bytes: impl Into<Bytes>) -> Result<(), FileError> {
         if path == DEV_NULL {
             return Ok(());
+        }
+        let bytes = bytes.into();
+        if path == DEV_FULL {
+            return bytes.is_empty().then_some(()).ok_or(FileError::NoSpace);
         }
         let abs_path = self.resolve(path)?;
         if path.ends_with(b"/") || abs_path.is_empty() {
@@ -33,7 +40,6 @@ impl Files {
             },
             None => (0, None),
         };
-        let bytes = bytes.into();
         let size = self.total_bytes.saturating_sub(old)
             + bytes.len()
             + abs_path.len()

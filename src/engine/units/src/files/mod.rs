@@ -204,6 +204,11 @@ impl Files {
         })
     }
 
+    /// Returns the number of bytes that can still be stored.
+    pub const fn free_bytes(&self) -> usize {
+        FILES_BYTES_MAX.saturating_sub(self.total_bytes)
+    }
+
     /// Returns the file or directory at `path`.
     ///
     /// # Errors

@@ -103,6 +103,10 @@ impl FieldBuilder {
         self.is_regex = false;
     }
 
+    pub const fn finished_count(&self) -> usize {
+        self.finished.len()
+    }
+
     /// Finishes the current word and returns all words.
     pub fn into_fields(mut self) -> Vec<Field> {
         self.finish_word();

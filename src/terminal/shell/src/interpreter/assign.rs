@@ -5,8 +5,8 @@ use super::{
     run::quote_if_needed,
     shared::SharedState,
 };
-use crate::variables::{DEFAULT_PATH, Value};
-use units::{Files, Map};
+use crate::variables::DEFAULT_PATH;
+use units::Files;
 
 impl Process {
     /// Executes `NAME=…` or `NAME+=…`, popping the value from the word stack.
@@ -96,17 +96,9 @@ impl Process {
         let is_new = !self.memory.variables.contains_key(name);
         let variable = self.memory.variables.get_or_insert_default(name.to_owned());
         if !append || is_new {
-            variable.value = if variable.is_associative() {
-                Value::Associative(Map::new())
-            } else {
-                Value::Array(Map::new())
-            };
+            variable.clear_elements(variable.is_associative());
         }
-        let last_index = variable
-            .entries()
-            .last()
-            .and_then(|(key, _)| key.parse::<u64>().ok());
-        let mut next_index = last_index.map_or(0, |last_index| last_index + 1);
+        let mut next_index = variable.next_index();
         for (key, value) in elements {
             let key = match key {
                 None => next_index.to_string(),

@@ -115,7 +115,7 @@ impl Process {
             "getopts" => self.getopts_builtin(args),
             "cd" | "pushd" | "popd" | "dirs" => self.run_directory_builtin(name, args, files),
             "shopt" => self.shopt_builtin(&flags, args),
-            "kill" => self.kill_builtin(args, shared),
+            "kill" => self.kill_builtin(args, shared, files),
             "set" => self.set_builtin(args),
             "shift" => self.shift_builtin(args),
             "alias" | "unalias" => self.alias_builtin(name, !flags.is_empty(), args),
@@ -139,7 +139,7 @@ impl Process {
             _ => empty_success(),
         };
         self.status = status;
-        self.print(streams.outputs[0], out, shared, files);
+        self.print_result(name, (streams.outputs[0], streams), out, shared, files);
         if !err.is_empty() {
             self.print(streams.outputs[1], format!("bash: {err}\n"), shared, files);
         }

@@ -13,7 +13,7 @@ use crate::{
     grammar::is_assignment,
     variables::{Value, Variable, double_quote, split_subscript},
 };
-use units::{Files, Map};
+use units::Files;
 
 impl Process {
     /// Runs `declare [-aAgiluprx] NAME[=VALUE]…`, or one of `typeset`, `local`, `readonly` and
@@ -121,9 +121,9 @@ impl Process {
         }
         let text = variable.scalar_value().unwrap_or_default().to_owned();
         if has('A') && !variable.is_associative() {
-            variable.value = Value::Associative(Map::new());
+            variable.clear_elements(true);
         } else if has('a') && matches!(variable.value, Value::Text(_)) {
-            variable.value = Value::Array(Map::new());
+            variable.clear_elements(false);
             if !text.is_empty() {
                 variable.set_element(Some("0"), text);
             }

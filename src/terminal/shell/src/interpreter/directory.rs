@@ -21,11 +21,7 @@ impl Process {
     ) -> BuiltinOutput {
         let previous_dir = to_string_lossy(files.working_dir());
         let mut stack: Vec<String> = match self.memory.variables.get(DIR_STACK_VARIABLE) {
-            Some(list) => list
-                .entries()
-                .into_iter()
-                .map(|(_, value)| value.to_owned())
-                .collect(),
+            Some(list) => list.values().into_iter().map(str::to_owned).collect(),
             None => Vec::new(),
         };
         let target = match (builtin, args) {

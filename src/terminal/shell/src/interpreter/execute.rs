@@ -168,6 +168,7 @@ impl Process {
                 let before = std::mem::replace(&mut self.streams, streams);
                 self.push_frame(Frame::Streams(before), shared, files);
             }
+            Err(text) if text.is_empty() => {}
             Err(text) => {
                 self.print_error(text.trim_end(), shared, files);
                 let checked = self.skips_errexit_check(to);
@@ -307,7 +308,7 @@ impl Process {
         shared: &mut SharedState,
         files: &mut Files,
     ) -> bool {
-        let over_limit = shared.process_count + shared.spawned.len() > MAX_PROCESSES;
+        let over_limit = shared.running_ids.len() + shared.spawned.len() > MAX_PROCESSES;
         if over_limit {
             self.exit_with_error(
                 "fork: Resource temporarily unavailable (the limit is 300 processes)",
@@ -372,7 +373,7 @@ impl Process {
         streams.input = InputSource::Null;
         let child = self.fork(shared, start_pc, streams);
         if let Some(child) = shared.spawned.last_mut() {
-            child.background = true;
+            (child.background, child.job_command_count) = (true, Some(0));
         }
         self.children.push(child);
         let pid = shared.pid_of(child);

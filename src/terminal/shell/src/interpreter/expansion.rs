@@ -260,9 +260,20 @@ impl Process {
             _ => return None,
         };
         let variable = self.variable(base_name, shared);
-        let all = variable.as_deref().map_or_else(Vec::new, Variable::entries);
-        let all = all.into_iter().map(|(_, value)| value.as_bytes().to_vec());
+        let all = variable.as_deref().map_or_else(Vec::new, Variable::values);
+        let all = all.into_iter().map(|value| value.as_bytes().to_vec());
         Some((all.collect(), joined))
+    }
+
+    /// Returns the number of values of a list parameter, or `None` for any other parameter.
+    fn list_length(&self, name: &str, shared: &SharedState) -> Option<usize> {
+        if matches!(name, "@" | "*") {
+            return Some(self.memory.state.arguments.len());
+        }
+        let name = self.memory.resolve_nameref(name);
+        let (base_name, key) = split_subscript(&name);
+        let variable = matches!(key?, "@" | "*").then(|| self.variable(base_name, shared))?;
+        Some(variable.map_or(0, |variable| variable.element_count()))
     }
 
     /// Appends the values of a list parameter to the current word list, joined or as separate words
@@ -326,6 +337,10 @@ impl Process {
         require_nonempty: bool,
         shared: &SharedState,
     ) -> bool {
+        // Several values are joined with spaces, so they are never empty.
+        if self.list_length(name, shared) > Some(1) {
+            return true;
+        }
         let value = match self.list_values(name, shared) {
             Some((all, _)) => (!all.is_empty()).then(|| all.concat()),
             None => self.parameter_value(name, shared),
@@ -347,8 +362,8 @@ impl Process {
         files: &mut Files,
     ) {
         let name = self.resolve_parameter_name(name);
-        let length = match self.list_values(&name, shared) {
-            Some((all, _)) => all.len(),
+        let length = match self.list_length(&name, shared) {
+            Some(length) => length,
             None => {
                 // bash accepts `${#a[9]}` for an unset element, even under `set -u`.
                 if !name.ends_with(']') && self.exit_if_unbound(&name, shared, files) {
@@ -495,11 +510,10 @@ impl Process {
         {
             return Ok(key.to_owned());
         }
-        let last_index =
-            array.and_then(|variable| variable.entries().last()?.0.parse::<i64>().ok());
+        let end = array.map_or(0, Variable::next_index);
         let index = self.evaluate_arithmetic(key, shared)?;
         let index = if index < 0 {
-            index + last_index.map_or(0, |last_index| last_index + 1)
+            index.saturating_add_unsigned(end)
         } else {
             index
         };

@@ -1,14 +1,16 @@
-//! Job control for commands started with `&`: `wait`, `kill` and `jobs`, plus the signal and
-//! duration parsers that `timeout` also uses.
+//! Job control for commands started with `&`: `wait`, `kill` and `jobs`, plus the duration
+//! parser that `timeout` also uses.
 
 use super::{
-    MAX_EXIT_STATUSES,
+    MAIN_PROCESS_ID, MAX_EXIT_STATUSES,
     builtins::{BuiltinOutput, stderr_and_status},
     process::{Process, ProcessState, WaitTarget},
     shared::SharedState,
+    signals::{PendingSignal, SignalNumber},
+    special_variables::FIRST_SHELL_PID,
 };
-use ctl::job::Signal;
-use units::Micros;
+use programs::Limit;
+use units::{Files, Micros};
 
 /// Forgets the oldest finished jobs beyond `MAX_EXIT_STATUSES`, as bash does beyond `CHILD_MAX`.
 pub(super) fn forget_old_jobs(processes: &mut [Process], shared: &mut SharedState) {
@@ -31,19 +33,6 @@ pub(super) fn forget_old_jobs(processes: &mut [Process], shared: &mut SharedStat
             process.memory.state.forget_job(shared.pid_of(id));
         }
     }
-}
-
-/// Parses a signal name or number. Returns `None` if it is unsupported, and `Some(None)` for `0`
-/// and `CONT`, which deliver nothing.
-pub(super) fn parse_signal(name: &str) -> Option<Option<Signal>> {
-    let name = name.to_ascii_uppercase();
-    Some(match name.strip_prefix("SIG").unwrap_or(&name) {
-        "9" | "KILL" => Some(Signal::Kill),
-        "2" | "INT" | "1" | "HUP" | "3" | "QUIT" => Some(Signal::Interrupt),
-        "15" | "TERM" | "10" | "USR1" | "12" | "USR2" => Some(Signal::Terminate),
-        "0" | "18" | "CONT" => None,
-        _ => return None,
-    })
 }
 
 /// Parses a duration such as `5`, `0.5s`, `2m` or `1h`. The default unit is seconds.
@@ -93,38 +82,88 @@ impl Process {
         stderr_and_status(String::new(), 0)
     }
 
-    /// Runs `kill [-SIGNAL] PID…`. With `-0`, only checks that the job is running.
-    pub(super) fn kill_builtin(&self, args: &[String], shared: &mut SharedState) -> BuiltinOutput {
-        let (mut signal_to_send, mut rest) = (Some(Signal::Terminate), args.iter());
-        while let Some(arg) = rest.next() {
-            if let Some(name) = arg.strip_prefix('-').filter(|rest| !rest.is_empty()) {
-                let next = (name == "s" || name == "n").then(|| rest.next());
-                let name = next.flatten().map_or(name, String::as_str);
-                let Some(found) = self::parse_signal(name) else {
-                    return stderr_and_status(
-                        format!("kill: {name}: invalid signal specification"),
-                        1,
-                    );
-                };
-                signal_to_send = found;
-                continue;
+    /// Runs `kill [-SIGNAL] PID…`. With `-0`, only checks that the processes are running.
+    pub(super) fn kill_builtin(
+        &mut self,
+        args: &[String],
+        shared: &mut SharedState,
+        files: &mut Files,
+    ) -> BuiltinOutput {
+        let (name, targets) = match args {
+            [option, name, rest @ ..] if option == "-s" || option == "-n" => (name.as_str(), rest),
+            [option, rest @ ..] if option.starts_with('-') && option != "--" => {
+                (&option[1..], rest)
             }
-            let Some(pid) = self.parse_job_spec(arg) else {
-                let err = format!("kill: {arg}: arguments must be process or job IDs");
-                return stderr_and_status(err, 1);
+            _ => ("TERM", args),
+        };
+        let signal = SignalNumber::parse(name);
+        if signal.is_none() && name != "0" {
+            let reason = match name {
+                "l" | "L" => "listing signals is not simulated",
+                _ => "invalid signal specification",
             };
-            let has_exited = match shared.process_id_of(pid) {
-                Some(local_id) => shared.exit_statuses.contains_key(&local_id),
-                None => self.memory.state.exit_statuses.contains_key(&pid),
-            };
-            if has_exited || !self.memory.state.jobs.contains(&pid) {
-                return stderr_and_status(format!("kill: ({pid}) - No such process"), 1);
-            }
-            shared
-                .pending_signals
-                .extend(signal_to_send.map(|signal_to_send| (pid, signal_to_send)));
+            return stderr_and_status(format!("kill: {name}: {reason}"), 1);
         }
-        stderr_and_status(String::new(), 0)
+        if signal.is_some_and(SignalNumber::pauses) {
+            self.stop_at_limit(Limit::PauseSignal, shared, files);
+            return stderr_and_status(String::new(), 1);
+        }
+        if targets.is_empty() {
+            let usage = "kill: usage: kill [-s sigspec | -n signum | -sigspec] pid | jobspec ...";
+            return stderr_and_status(usage.to_owned(), 2);
+        }
+        let (mut errors, mut status) = (Vec::new(), 1);
+        for target in targets.iter().filter(|target| *target != "--") {
+            match self.find_signal_targets(target, shared) {
+                Ok(found) => {
+                    status = 0;
+                    let pending = found.into_iter().filter_map(|(pid, is_for_group)| {
+                        Some(PendingSignal {
+                            pid,
+                            signal: signal?,
+                            is_for_group,
+                        })
+                    });
+                    shared.pending_signals.extend(pending);
+                }
+                Err(error) => errors.push(format!("kill: {error}")),
+            }
+        }
+        stderr_and_status(errors.join("\nbash: "), status)
+    }
+
+    /// Returns the PIDs that an operand of `kill` stands for, each with whether its whole process
+    /// group is meant.
+    fn find_signal_targets(
+        &self,
+        target: &str,
+        shared: &SharedState,
+    ) -> Result<Vec<(u64, bool)>, String> {
+        let state = &self.memory.state;
+        let spec = target.strip_prefix('-').unwrap_or(target);
+        let is_for_group = target.starts_with(['-', '%']);
+        match self.parse_job_spec(spec) {
+            None if spec.starts_with('%') => Err(format!("{target}: no such job")),
+            None => Err(format!("{target}: arguments must be process or job IDs")),
+            Some(0) if self.id != MAIN_PROCESS_ID => Ok(vec![(self.group, true)]),
+            // A script that is piped into the shell shares its group with its jobs.
+            Some(pid) if pid == 0 || (pid == FIRST_SHELL_PID && is_for_group) => {
+                let jobs = state.listed_jobs().into_iter().map(|job| (job, true));
+                Ok(jobs.chain([(FIRST_SHELL_PID, false)]).collect())
+            }
+            Some(pid) => {
+                let is_running = match shared.process_id_of(pid) {
+                    Some(id) => {
+                        shared.running_ids.contains(&id)
+                            || shared.spawned.iter().any(|process| process.id == id)
+                    }
+                    None => pid == FIRST_SHELL_PID || shared.other_pids.contains(&pid),
+                };
+                is_running
+                    .then(|| vec![(pid, is_for_group)])
+                    .ok_or_else(|| format!("({pid}) - No such process"))
+            }
+        }
     }
 
     /// Runs `jobs`, which lists the running and finished background jobs that haven't been waited

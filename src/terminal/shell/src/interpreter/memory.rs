@@ -66,6 +66,10 @@ pub struct InterpreterState {
     /// The exit statuses of background jobs started by earlier command lines, by PID.
     pub(super) exit_statuses: Map<u64, i32>,
     pub(super) shell: ShellInfo,
+    /// The container, pod or host in which this shell runs.
+    pub(super) host: Option<Arc<str>>,
+    /// Whether an assignment was dropped because its array is full. The command line must end then.
+    pub(super) has_oversized_array: bool,
 }
 
 /// The maximum number of background jobs, and of their exit statuses, retained for `wait`.
@@ -86,15 +90,24 @@ impl InterpreterState {
             }
     }
 
-    /// Returns the state that a new process starts with. Only the working directory, the user and
-    /// `$SHLVL` are inherited.
+    /// Returns the state that a new process starts with. Only the working directory, the user,
+    /// `$SHLVL` and ignored signals are inherited.
     pub(super) fn for_new_process(&self, is_root: bool) -> Self {
-        Self {
+        let mut state = Self {
             is_root,
             shell: self.shell.for_new_process(),
             working_directory: Arc::clone(&self.working_directory),
+            traps: self.traps.clone(),
             ..Self::default()
-        }
+        };
+        state.keep_only_ignored_signals();
+        state
+    }
+
+    /// Removes the traps that a child does not inherit.
+    pub(super) fn keep_only_ignored_signals(&mut self) {
+        self.traps
+            .retain(|name, text| text.is_empty() && name != "EXIT" && name != "ERR");
     }
 
     /// Records the exit status of a background job from an earlier command line. Returns `true` if
@@ -256,7 +269,11 @@ impl Memory {
         let (name, key) = split_subscript(&name);
         let variable = self.variables.get_or_insert_default(name.to_owned());
         variable.exported |= exports;
-        variable.set_element(key, value);
+        if key.is_some() && !variable.has_room_for(&value) {
+            self.state.has_oversized_array = true;
+        } else {
+            variable.set_element(key, value);
+        }
     }
 
     /// Sets a variable or an array element, or returns an error message if the variable is

@@ -18,6 +18,7 @@ mod lasting_pipes;
 mod launcher_environment;
 mod limits;
 mod lookup;
+mod members;
 mod memory;
 mod menu;
 mod notices;
@@ -31,6 +32,7 @@ mod resolve;
 mod run;
 mod settings;
 mod shared;
+mod signals;
 mod special_variables;
 mod status;
 mod subprocess;
@@ -40,9 +42,11 @@ mod transform;
 mod traps;
 
 pub use lasting_pipes::PipeWrite;
+pub use members::{Member, MemberPower};
 pub use memory::{InterpreterState, Memory};
 pub use notices::ShellNotice;
 pub(crate) use options::is_builtin;
+pub use signals::PendingSignal;
 
 use std::sync::Arc;
 
@@ -50,7 +54,7 @@ use crate::grammar::{Code, Op};
 use ctl::job::{Effect, Event, Launch, Signal, YIELD_INTERVAL};
 use delete_guard::DeleteGuard;
 use etcd::api::Response;
-use process::{MAX_EXPANSION_BYTES, Process, ProcessState};
+use process::{MAX_EXPANSION_BYTES, MAX_EXPANSION_WORDS, Process, ProcessState};
 use shared::{OutputTarget, SavedDescriptor, SharedState};
 use units::{DEFAULT_WORKING_DIR, Files, Micros, StateHash};
 
@@ -121,6 +125,9 @@ pub struct StartOptions {
     pub run: u64,
     /// Whether other command lines of the same shell are running in the background.
     pub others: bool,
+    /// The PIDs of the processes of those command lines.
+    pub other_pids: Arc<[u64]>,
+    pub members: Vec<Member>,
 }
 
 /// The result of a simulator command (such as `sim` or `goreman`) that the session ran for a
@@ -158,8 +165,11 @@ impl Interpreter {
             launch,
             run,
             others,
+            other_pids,
+            members,
         } = options;
         let mut shared = SharedState::new(launch, run);
+        (shared.other_pids, shared.members) = (other_pids, members);
         shared.delete_guard = guard;
         shared.share_seed = code.is_pipeline();
         let mut main_process = Process::new(MAIN_PROCESS_ID, Arc::new(code), 0, memory);
@@ -262,45 +272,6 @@ impl Interpreter {
         }
     }
 
-    /// Delivers a terminal signal, such as Ctrl-C, to all foreground processes.
-    fn deliver_terminal_signal(&mut self, signal: Signal, files: &mut Files) {
-        // Once the main process has exited, the signal goes to its remaining background processes.
-        let include_background = self.final_memory.is_some();
-        for index in 0..self.processes.len() {
-            if include_background || !self.processes[index].background {
-                self.signal_process(index, signal, files);
-            }
-        }
-    }
-
-    /// Kills the running Go program, if any. The script that started it continues with the next
-    /// command.
-    fn kill_go_program(&mut self, files: &mut Files) {
-        let runs_go_program = |process: &&mut Process| {
-            process
-                .running_job()
-                .is_some_and(|job| job.go_program().is_some())
-        };
-        if let Some(process) = self.processes.iter_mut().find(runs_go_program) {
-            process.apply_directory_and_user(files);
-            process.send_to_job(Event::Signal(Signal::Kill), &mut self.shared, files);
-        }
-    }
-
-    fn signal_process(&mut self, index: usize, signal: Signal, files: &mut Files) {
-        let process = &mut self.processes[index];
-        process.apply_directory_and_user(files);
-        if let Some(text) = process.trap_for_signal(signal) {
-            process.pending_traps.push(text);
-            if let ProcessState::WaitingForJobs(_) = process.state {
-                (process.state, process.status) = (ProcessState::Runnable, signal.exit_code());
-            }
-            return process.send_to_job(Event::Signal(signal), &mut self.shared, files);
-        }
-        process.signal_exit_code = Some(signal.exit_code());
-        process.send_to_job(Event::Signal(signal), &mut self.shared, files);
-    }
-
     /// Runs the processes until all are blocked or the step budget is used up, and returns their
     /// effects.
     fn run_until_blocked(&mut self, files: &mut Files) -> Vec<Effect> {
@@ -325,6 +296,7 @@ impl Interpreter {
                     progressed |= process.forward_output_substitutions(&mut self.shared, files);
                 }
             }
+            progressed |= std::mem::take(&mut self.shared.has_unblocked_writer);
             progressed |= !self.shared.spawned.is_empty();
             self.processes.append(&mut self.shared.spawned);
             progressed |= self.deliver_pending_signals(files);
@@ -351,28 +323,6 @@ impl Interpreter {
         let mut effects = std::mem::take(&mut self.shared.effects);
         effects.extend(exit);
         effects
-    }
-
-    /// Delivers the signals queued for this script's processes, leaving those for other scripts in
-    /// the queue. Returns `true` if any was delivered.
-    fn deliver_pending_signals(&mut self, files: &mut Files) -> bool {
-        let mut delivered = false;
-        for (pid, signal) in std::mem::take(&mut self.shared.pending_signals) {
-            let local_id = self.shared.process_id_of(pid);
-            let index = self
-                .processes
-                .iter()
-                .position(|process| Some(process.id) == local_id);
-            match index {
-                Some(index) => {
-                    self.signal_process(index, signal, files);
-                    delivered = true;
-                }
-                None if local_id.is_none() => self.shared.pending_signals.push((pid, signal)),
-                None => {}
-            }
-        }
-        delivered
     }
 
     /// Starts the `EXIT` traps of finished processes, and returns `true` if any trap started. The
@@ -472,11 +422,6 @@ impl Interpreter {
         match &mut process.state {
             ProcessState::Runnable if output_blocked => false,
             ProcessState::CapturingOutput { .. } if is_capture_open => false,
-            ProcessState::Runnable if !process.pending_traps.is_empty() => {
-                let text = process.pending_traps.remove(0);
-                process.run_trap(&text, shared, files);
-                true
-            }
             ProcessState::Runnable => {
                 // Limit the slice so that a process reading this one's output also gets to run.
                 let budget = (*steps_left).min(STEPS_PER_SLICE);
@@ -553,12 +498,8 @@ impl Interpreter {
                 SimCommandResult::Refused(text) => (1, text.unwrap_or_default()),
             };
             process.status = status;
-            process.print(
-                streams.outputs[status as usize],
-                text,
-                &mut self.shared,
-                files,
-            );
+            let to = streams.outputs[status as usize];
+            process.print_result("sim", (to, streams), text, &mut self.shared, files);
         }
         self.run_until_blocked(files)
     }
@@ -603,21 +544,6 @@ impl Interpreter {
         self.run_until_blocked(files)
     }
 
-    /// Removes and returns the `(PID, signal)` pairs that `kill` addressed to processes of other
-    /// scripts.
-    pub fn take_pending_signals(&mut self) -> Vec<(u64, Signal)> {
-        std::mem::take(&mut self.shared.pending_signals)
-    }
-
-    /// Sends a signal to the process with this PID, if it belongs to this script, and resumes the
-    /// script.
-    pub fn signal_pid(&mut self, pid: u64, signal: Signal, files: &mut Files) -> Vec<Effect> {
-        self.shared.pending_signals.push((pid, signal));
-        self.deliver_pending_signals(files);
-        self.shared.pending_signals.clear();
-        self.run_until_blocked(files)
-    }
-
     pub fn hash_into(&self, hash: &mut StateHash) {
         for process in &self.processes {
             process.hash_into(hash);
@@ -632,6 +558,13 @@ impl Process {
     /// Executes ops until the process blocks, exits or uses up its step budget.
     fn execute_ops(&mut self, shared: &mut SharedState, files: &mut Files, steps_left: &mut u32) {
         while *steps_left > 0 && self.state == ProcessState::Runnable {
+            if std::mem::take(&mut self.memory.state.has_oversized_array) {
+                return self.stop_at_limit(programs::Limit::Array, shared, files);
+            }
+            if self.start_pending_trap(shared, files) {
+                *steps_left -= 1;
+                continue;
+            }
             let code = Arc::clone(&self.code);
             let Some(op) = code.ops.get(self.pc) else {
                 *steps_left -= 1;
@@ -648,19 +581,27 @@ impl Process {
                 return;
             }
             self.track_unset_variables(op, shared);
+            if matches!(op, Op::Run | Op::Subshell(_) | Op::Pipeline(_)) {
+                self.job_command_count =
+                    self.job_command_count.map(|count| count.saturating_add(1));
+            }
             if *op == Op::Run {
+                let signal_count = shared.pending_signals.len();
                 self.run_simple_command(shared, files);
                 *steps_left = steps_left.saturating_sub(STEPS_PER_COMMAND);
+                // A signal arrives before its sender's next command.
+                if shared.pending_signals.len() > signal_count {
+                    return;
+                }
             } else {
                 self.execute_op(op, shared, files);
             }
-            if self
-                .word_stack
-                .last()
-                .is_some_and(|words| words.byte_len() > MAX_EXPANSION_BYTES)
-            {
+            if self.word_stack.last().is_some_and(|words| {
+                words.byte_len() > MAX_EXPANSION_BYTES
+                    || words.finished_count() > MAX_EXPANSION_WORDS
+            }) {
                 self.exit_with_error(
-                    "expansion result is too long (the limit is 16 MiB)",
+                    "expansion result is too long (the limit is 16 MiB or 3,000,000 words)",
                     1,
                     shared,
                     files,

@@ -19,6 +19,8 @@ pub enum ShellNotice {
     DroppedVariables { launcher: String, names: String },
     /// `sudo` named this user, who does not exist.
     UnknownUser(String),
+    /// A launcher such as `docker exec` named no member, so its command used this one.
+    UnknownHost { host: String, member: String },
 }
 
 /// The notices of one command line.

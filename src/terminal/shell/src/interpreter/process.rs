@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::{
     delete_guard::UnsetUses,
-    memory::Memory,
+    memory::{InterpreterState, Memory},
     position::Position,
     shared::{Descriptor, InputSource, ReadLimit, SharedState, Streams},
     timeout::TimeoutState,
@@ -22,6 +22,9 @@ const MAX_FRAME_DEPTH: usize = 2_000;
 
 /// The maximum total size, in bytes, of the words in one expansion.
 pub(super) const MAX_EXPANSION_BYTES: usize = 16 << 20;
+
+/// The maximum number of words in one expansion. Empty words have no bytes to count.
+pub(super) const MAX_EXPANSION_WORDS: usize = 3_000_000;
 
 /// The exit status of a process that writes to a pipe with no reader: 128 + `SIGPIPE`.
 pub(super) const BROKEN_PIPE_STATUS: i32 = 141;
@@ -44,8 +47,7 @@ pub(super) struct Process {
     pub(super) assignments: Vec<(String, String)>,
     /// The variables that `env -u` or `env -i` hides from the current command.
     pub(super) hidden_variables: Vec<String>,
-    /// Whether `sudo` runs the current command as root.
-    pub(super) is_root_command: bool,
+    pub(super) command: CommandSettings,
     pub(super) redirections: Vec<(Redirect, Vec<u8>)>,
     /// The stack of parameter names that `x[i]` and `${!x}` have resolved to, innermost last.
     pub(super) resolved_names: Vec<String>,
@@ -60,8 +62,14 @@ pub(super) struct Process {
     pub(super) substitution_files: Vec<(Vec<u8>, bool)>,
     /// The `>(…)` arguments of the current command.
     pub(super) output_substitutions: Vec<OutputSubstitution>,
-    /// The trap commands that are queued to run before the next op.
+    /// The trap commands that are queued to run once the current command has ended.
     pub(super) pending_traps: Vec<String>,
+    /// The `read` commands that continue after a trap, each with its number of frames.
+    pub(super) interrupted_reads: Vec<(usize, PendingRead)>,
+    /// If `&` started this process, the number of commands that it has started.
+    pub(super) job_command_count: Option<u8>,
+    /// The PID of the leader of the process group.
+    pub(super) group: u64,
     /// The start times of the active `time` commands, innermost last.
     pub(super) time_starts: Vec<Micros>,
     pub(super) memory: Memory,
@@ -94,6 +102,15 @@ pub(super) struct Process {
     /// Whether the process quit because of a shell error, which in an interactive shell aborts only
     /// the command line.
     pub(super) ended_by_error: bool,
+}
+
+/// What launchers such as `sudo` and `nohup` have changed for the current command.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct CommandSettings {
+    pub(super) is_root: bool,
+    pub(super) ignores_hangup: bool,
+    /// The container, pod or host in which the command runs.
+    pub(super) host: Option<Arc<str>>,
 }
 
 /// A `>(…)` argument. Programs can open only files, so the command writes a file, whose contents are
@@ -182,6 +199,10 @@ pub(super) struct ActiveJob {
     pub(super) job: Job,
     pub(super) streams: Streams,
     pub(super) wants_input: bool,
+    /// The program's name, for error messages.
+    pub(super) name: String,
+    /// Whether some of the job's stdout could not be written.
+    pub(super) has_lost_output: bool,
     /// The ID of the child process for a command that the job started, as `etcdctl lock` and
     /// `find -exec` do.
     pub(super) child: Option<u32>,
@@ -245,7 +266,7 @@ impl Process {
             case_subjects: Vec::new(),
             assignments: Vec::new(),
             hidden_variables: Vec::new(),
-            is_root_command: false,
+            command: CommandSettings::default(),
             redirections: Vec::new(),
             resolved_names: Vec::new(),
             array_stack: Vec::new(),
@@ -254,6 +275,9 @@ impl Process {
             substitution_files: Vec::new(),
             output_substitutions: Vec::new(),
             pending_traps: Vec::new(),
+            interrupted_reads: Vec::new(),
+            job_command_count: None,
+            group: 0,
             time_starts: Vec::new(),
             position: Position::default(),
             etcd_environment: Vec::new(),
@@ -287,13 +311,13 @@ impl Process {
             .unset_uses
             .inherited
             .clone_from(&self.unset_uses.inherited);
-        let inherits = self.memory.state.errtrace;
-        let traps = &mut child.memory.state.traps;
-        let trap = traps.remove("ERR").filter(|_| inherits);
-        *traps = trap
-            .map(|trap| ("ERR".to_owned(), trap))
-            .into_iter()
-            .collect();
+        let state = &mut child.memory.state;
+        let trap = state.traps.remove("ERR").filter(|_| state.errtrace);
+        state.keep_only_ignored_signals();
+        state
+            .traps
+            .extend(trap.map(|trap| ("ERR".to_owned(), trap)));
+        child.group = self.group_of_child(shared.pid_of(id));
         (child.status, child.condition_depth) = (self.status, self.condition_depth);
         child.depth = self.xtrace_depth() - 1;
         (child.streams, child.background) = (streams, self.background);
@@ -301,10 +325,20 @@ impl Process {
         id
     }
 
+    /// Returns the state that a process starts with, if the current command starts it.
+    pub(super) fn state_for_new_process(&self, files: &Files) -> InterpreterState {
+        let mut state = self.memory.state.for_new_process(files.is_root());
+        if self.command.ignores_hangup {
+            state.traps.insert("HUP".to_owned(), String::new());
+        }
+        state.host = self.host().cloned();
+        state
+    }
+
     /// Sets the working directory and the user of `files` to those of this process.
     pub(super) fn apply_directory_and_user(&self, files: &mut Files) {
         let is_in_command = !matches!(self.state, ProcessState::Runnable);
-        files.set_root(self.memory.state.is_root || (self.is_root_command && is_in_command));
+        files.set_root(self.memory.state.is_root || (self.command.is_root && is_in_command));
         let directory = &*self.memory.state.working_directory;
         let directory = if directory.is_empty() {
             DEFAULT_WORKING_DIR.as_bytes()
@@ -336,7 +370,12 @@ impl Process {
             Frame::Loop { .. } => None,
         });
         let current = (!matches!(self.state, ProcessState::Exited(_))).then_some(self.streams);
-        command_streams.into_iter().chain(current).chain(saved)
+        let reads = self.interrupted_reads.iter().map(|(_, read)| Streams {
+            input: read.source,
+            ..self.streams
+        });
+        let others = current.into_iter().chain(saved).chain(reads);
+        command_streams.into_iter().chain(others)
     }
 
     /// Returns the ID of the pipe from which the process is collecting a child's output, if any.

@@ -27,7 +27,7 @@ const SUBSTITUTION_OPERAND: &[u8] = b"\0";
 
 impl Process {
     /// Applies the pending redirections in order to a copy of the file descriptor table, and
-    /// returns that copy or an error message.
+    /// returns that copy or an error message. The message is empty if the process was ended.
     pub(super) fn apply_redirections(
         &mut self,
         shared: &mut SharedState,
@@ -43,6 +43,12 @@ impl Process {
                     .unwrap_or(byte)
             };
             match redirect {
+                Redirect::Read(_) | Redirect::Update(_) | Redirect::Write(..)
+                    if text.starts_with(b"/dev/tcp/") || text.starts_with(b"/dev/udp/") =>
+                {
+                    self.stop_at_limit(programs::Limit::Socket, shared, files);
+                    return Err(String::new());
+                }
                 Redirect::Read(fd) | Redirect::Update(fd) | Redirect::Write(fd, _)
                     if text == SUBSTITUTION_OPERAND =>
                 {

@@ -33,6 +33,9 @@ pub(super) enum StartError {
     NotFound,
     NotExecutable,
     IsDirectory,
+    /// The command was to run in the container of a member that is stopped.
+    ContainerStopped,
+    ContainerPaused,
 }
 
 /// A failed attempt to start a command, with the details needed for the error message.
@@ -176,7 +179,20 @@ impl StartFailure {
         let Self { launcher, name, .. } = self;
         let by_shell = matches!(launcher.as_str(), "" | "command" | "builtin" | "exec");
         let searched = !name.contains('/');
+        let daemon_error = |text: String| (format!("Error response from daemon: {text}\n"), 1);
         let (reason, status) = match self.error {
+            StartError::ContainerStopped if wrapper::is_kubernetes_client(launcher) => {
+                let text = "error: unable to upgrade connection: container not found (\"etcd\")\n";
+                return (text.to_owned(), 1);
+            }
+            StartError::ContainerStopped => {
+                return daemon_error(format!("container {name} is not running"));
+            }
+            StartError::ContainerPaused => {
+                return daemon_error(format!(
+                    "Container {name} is paused, unpause the container before exec"
+                ));
+            }
             StartError::NotFound if launcher == "sudo" => ("command not found", 1),
             StartError::NotFound if by_shell && searched => ("command not found", 127),
             StartError::NotFound => ("No such file or directory", 127),
@@ -248,10 +264,12 @@ impl Process {
             }
             if let Some((before, inherited)) = before {
                 let launcher = &before[..before.len() - words.len()];
+                self.enter_host(launcher, shared)?;
                 shared.flush_files(files);
                 self.reset_environment((launcher, words), (assignments, inherited), shared, files);
             }
-            self.is_root_command |= runs_as_root;
+            self.command.is_root |= runs_as_root;
+            self.command.ignores_hangup |= name == "nohup";
             files.set_root(files.is_root() || runs_as_root);
             if name == "ssh" {
                 // The remote shell starts in the home directory.

@@ -8,10 +8,11 @@ use super::{
     lookup::make_executable_test_pass_for_simulated_programs,
     memory::Memory,
     options::BUILTIN_TOOLS,
+    output_file::{write_error_message, write_error_status},
     position::Callee,
-    process::{ActiveJob, BROKEN_PIPE_STATUS, Frame, Process, ProcessState},
+    process::{ActiveJob, BROKEN_PIPE_STATUS, CommandSettings, Frame, Process, ProcessState},
     resolve::{LookupScope, StartError, find_executable},
-    shared::{Descriptor, InputSource, OutputTarget, SharedState, Streams},
+    shared::{Descriptor, InputSource, OutputTarget, SharedState, Streams, WriteOutcome},
 };
 use crate::{
     grammar::{Code, Op},
@@ -74,6 +75,7 @@ pub(super) fn new_child_process(
 pub(super) fn child_exit_event(status: i32) -> Event {
     let end = match status {
         0 => Ok(()),
+        129 => Err("signal: hangup".to_owned()),
         130 => Err("signal: interrupt".to_owned()),
         137 => Err("signal: killed".to_owned()),
         143 => Err("signal: terminated".to_owned()),
@@ -102,7 +104,7 @@ impl Process {
     /// Runs the command whose words are on top of the word stack, with its pending assignments and
     /// redirections.
     pub(super) fn run_simple_command(&mut self, shared: &mut SharedState, files: &mut Files) {
-        self.is_root_command = false;
+        self.command = CommandSettings::default();
         self.start_simple_command(shared, files);
         // A command that has already ended must not leave its user to the next one.
         files.set_root(self.memory.state.is_root);
@@ -120,6 +122,7 @@ impl Process {
         let substitution_status = self.substitution_status.take();
         let streams = match self.apply_redirections(shared, files) {
             Ok(streams) => streams,
+            Err(text) if text.is_empty() => return,
             Err(text) => {
                 self.print_error(text.trim_end(), shared, files);
                 self.status = 1;
@@ -307,7 +310,7 @@ impl Process {
             InputSource::Pipe(pipe) => shared.pipes.get(&pipe),
             _ => None,
         };
-        let launch = Launch {
+        let mut launch = Launch {
             words,
             environment,
             terminal: streams.input == InputSource::Terminal,
@@ -321,6 +324,7 @@ impl Process {
             shell: true,
             ..shared.launch.clone()
         };
+        self.use_member_of_host(&mut launch, shared);
         shared
             .effects
             .extend(Effect::program_started(&launch.words));
@@ -332,6 +336,8 @@ impl Process {
             job,
             streams,
             wants_input: false,
+            name,
+            has_lost_output: false,
             child: None,
         }));
         self.handle_job_effects(effects, shared, files);
@@ -364,17 +370,29 @@ impl Process {
         if self.stop_suspect_deletion(&effects, shared) || self.enforce_job_limit(shared, files) {
             return;
         }
-        let ProcessState::RunningJob(work) = &mut self.state else {
-            return;
-        };
-        let (streams, background) = (work.streams, self.background);
         let mut start_error = None;
         for effect in effects {
+            let ProcessState::RunningJob(work) = &mut self.state else {
+                return;
+            };
+            let streams = work.streams;
             match effect {
                 Effect::Print { to, text } => {
                     let target = streams.outputs[usize::from(to == Output::Err)];
-                    if !shared.write(target, text, files) {
-                        return self.exit_on_broken_pipe(shared, files);
+                    // Go's runtime opens `/dev/null` in place of a closed stream.
+                    if target == OutputTarget::Closed && !programs::is_program(work.name.as_bytes())
+                    {
+                        continue;
+                    }
+                    match shared.write(target, text, files) {
+                        WriteOutcome::BrokenPipe => return self.exit_on_broken_pipe(shared, files),
+                        WriteOutcome::Failed(reason) if to == Output::Out => {
+                            if !std::mem::replace(&mut work.has_lost_output, true) {
+                                let message = write_error_message(&work.name, reason);
+                                shared.write(streams.outputs[1], message.into_bytes(), files);
+                            }
+                        }
+                        WriteOutcome::Written | WriteOutcome::Failed(_) => {}
                     }
                 }
                 Effect::Read => work.wants_input = true,
@@ -386,8 +404,9 @@ impl Process {
                     let found = check_child_command_can_start(&words, shared, files);
                     match found.and_then(|()| new_child_process(words, environment, shared)) {
                         Ok(mut child) => {
-                            child.memory.state = self.memory.state.for_new_process(files.is_root());
-                            child.background = background;
+                            child.memory.state = self.state_for_new_process(files);
+                            child.background = self.background;
+                            child.group = self.group_of_child(shared.pid_of(child.id));
                             child
                                 .unset_uses
                                 .inherited
@@ -396,13 +415,18 @@ impl Process {
                                 input: InputSource::Null,
                                 ..streams
                             };
-                            work.child = Some(child.id);
+                            if let ProcessState::RunningJob(work) = &mut self.state {
+                                work.child = Some(child.id);
+                            }
                             shared.spawned.push(child);
                         }
                         Err(reason) => start_error = Some(reason),
                     }
                 }
-                Effect::Exit { code } => {
+                Effect::Exit { mut code } => {
+                    if work.has_lost_output && code == 0 {
+                        code = write_error_status(&work.name);
+                    }
                     // A program may handle a signal and exit with a code of its own.
                     self.signal_exit_code = self.signal_exit_code.and(Some(code));
                     shared.disconnect(self.id);
@@ -425,6 +449,12 @@ impl Process {
 
     /// Kills the running job, if any, and exits the process as if by `SIGPIPE`.
     fn exit_on_broken_pipe(&mut self, shared: &mut SharedState, files: &mut Files) {
+        self.abort_job(shared, files);
+        self.state = ProcessState::Exited(BROKEN_PIPE_STATUS);
+    }
+
+    /// Kills the running job, if any, and closes its connections. The caller sets the next state.
+    pub(super) fn abort_job(&mut self, shared: &mut SharedState, files: &mut Files) {
         if let ProcessState::RunningJob(work) = &mut self.state {
             let effects = work.job.step(Event::Signal(Signal::Kill), files);
             for mut effect in effects {
@@ -437,7 +467,6 @@ impl Process {
             }
             shared.disconnect(self.id);
         }
-        self.state = ProcessState::Exited(BROKEN_PIPE_STATUS);
     }
 
     /// Writes `text` to an output target. The process exits as if by `SIGPIPE` if the target is a
@@ -449,8 +478,28 @@ impl Process {
         shared: &mut SharedState,
         files: &mut Files,
     ) {
-        if !shared.write(to, text.into(), files) {
+        if shared.write(to, text.into(), files) == WriteOutcome::BrokenPipe {
             self.exit_on_broken_pipe(shared, files);
+        }
+    }
+
+    /// Like [`Self::print`], for the output of the builtin `name`, which fails if the write does.
+    pub(super) fn print_result(
+        &mut self,
+        name: &str,
+        (to, streams): (OutputTarget, Streams),
+        text: String,
+        shared: &mut SharedState,
+        files: &mut Files,
+    ) {
+        match shared.write(to, text.into_bytes(), files) {
+            WriteOutcome::Written => {}
+            WriteOutcome::BrokenPipe => self.exit_on_broken_pipe(shared, files),
+            WriteOutcome::Failed(reason) => {
+                self.status = self.status.max(1);
+                let message = write_error_message(name, reason);
+                self.print(streams.outputs[1], message, shared, files);
+            }
         }
     }
 
@@ -485,7 +534,7 @@ impl Process {
         let (base_name, key) = split_subscript(name);
         let variable = self.variable(base_name, shared);
         match key {
-            Some("@" | "*") => variable.is_some_and(|variable| !variable.entries().is_empty()),
+            Some("@" | "*") => variable.is_some_and(|variable| variable.element_count() > 0),
             _ => self.variable_value(name, shared).is_some(),
         }
     }

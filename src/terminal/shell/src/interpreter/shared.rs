@@ -1,15 +1,20 @@
 //! State shared by the processes of a script: pipes, open files, pending effects, and the table
 //! that routes responses back to the process that made the request.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use super::delete_guard::DeleteGuard;
 use super::lasting_pipes::{PipeAddress, PipeWrite};
+use super::members::Member;
 use super::notices::Notices;
-use super::output_file::OutputFile;
-use super::process::Process;
+use super::output_file::{NO_SPACE, OutputFile, format_file_error};
+use super::process::{Process, ProcessState};
+use super::signals::PendingSignal;
 use crate::grammar::MAX_FILE_DESCRIPTORS;
-use ctl::job::{Effect, Event, Launch, Output, Signal};
+use ctl::job::{Effect, Event, Launch, Output};
 use units::{FileError, Files, Rng, StateHash};
 
 /// The number of unread bytes in a pipe above which its writer blocks.
@@ -36,6 +41,17 @@ pub(super) enum OutputTarget {
     EarlierPipe(PipeAddress),
     File(u32),
     Null,
+    /// stdout or stderr after `>&-`.
+    Closed,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum WriteOutcome {
+    Written,
+    /// The target is a pipe that has no reader or has exceeded its total size limit.
+    BrokenPipe,
+    /// Holds the system's error message.
+    Failed(&'static str),
 }
 
 /// The state of a file descriptor: closed, open for reading or open for writing.
@@ -80,7 +96,7 @@ impl Streams {
             (0, Descriptor::Read(source)) => self.input = source,
             (0, _) => self.input = InputSource::Null,
             (1 | 2, Descriptor::Write(target)) => self.outputs[usize::from(fd) - 1] = target,
-            (1 | 2, _) => self.outputs[usize::from(fd) - 1] = OutputTarget::Null,
+            (1 | 2, _) => self.outputs[usize::from(fd) - 1] = OutputTarget::Closed,
             _ => {
                 if let Some(slot) = self.extra.get_mut(usize::from(fd) - 3) {
                     *slot = descriptor;
@@ -145,6 +161,8 @@ pub(super) struct Pipe {
     /// The offset up to which the unread bytes are known to contain no newline.
     scanned_offset: usize,
     total_written: usize,
+    /// Whether the reader has seen all unread bytes, and needs more before it can take any.
+    is_reader_starved: bool,
     /// The size of the file, if this buffer holds the contents of a file redirected with `<`.
     pub(super) file_size: Option<usize>,
     /// The limit at which the contents were cut off, if any.
@@ -163,10 +181,11 @@ impl Pipe {
     pub(super) fn write(&mut self, bytes: &[u8]) {
         self.bytes.extend_from_slice(bytes);
         self.total_written += bytes.len();
+        self.is_reader_starved = false;
     }
 
-    const fn unread_len(&self) -> usize {
-        self.bytes.len() - self.read_offset
+    const fn is_full(&self) -> bool {
+        self.bytes.len() - self.read_offset > PIPE_BUFFER_BYTES && !self.is_reader_starved
     }
 
     /// Reads up to `limit`. If there is not enough data, returns `EndOfInput` with the remainder
@@ -254,10 +273,15 @@ pub(super) struct SharedState {
     /// Whether the next program gets the command line's RNG seed instead of a fresh one. Set for the first
     /// program of a single command or a plain pipeline.
     pub(super) share_seed: bool,
-    /// The number of live processes at the start of the current scheduling round.
-    pub(super) process_count: usize,
-    /// The `(PID, signal)` pairs that `kill` and `timeout` have queued for delivery.
-    pub(super) pending_signals: Vec<(u64, Signal)>,
+    /// The IDs of the live processes at the start of the current scheduling round.
+    pub(super) running_ids: Vec<u32>,
+    /// The PIDs of the processes of the shell's other command lines.
+    pub(super) other_pids: Arc<[u64]>,
+    /// The signals that `kill` and `timeout` have queued for delivery.
+    pub(super) pending_signals: Vec<PendingSignal>,
+    /// Whether a reader has made room in a full pipe without making progress itself.
+    pub(super) has_unblocked_writer: bool,
+    pub(super) members: Vec<Member>,
     /// The ID of this execution of a command line. It keeps the PIDs distinct from those of other
     /// command lines.
     pub(super) run_id: u64,
@@ -271,6 +295,7 @@ pub(super) enum SavedDescriptor {
     Terminal(Output),
     /// An input descriptor, with the bytes that are still unread.
     UnreadInput(Vec<u8>),
+    /// A file or a device, by its absolute path.
     File(Vec<u8>),
     Pipe(PipeAddress),
 }
@@ -285,6 +310,9 @@ impl SharedState {
             let descriptor = match streams.descriptor(fd) {
                 Descriptor::Write(OutputTarget::Terminal(output)) => {
                     SavedDescriptor::Terminal(output)
+                }
+                Descriptor::Write(OutputTarget::Null) => {
+                    SavedDescriptor::File(b"/dev/null".to_vec())
                 }
                 Descriptor::Write(OutputTarget::File(file)) => match self.files.get(&file) {
                     Some(open) => SavedDescriptor::File(open.path.clone()),
@@ -367,7 +395,10 @@ impl SharedState {
             must_end_line: false,
             share_seed: false,
             launch,
-            process_count: 1,
+            running_ids: Vec::new(),
+            other_pids: Arc::default(),
+            has_unblocked_writer: false,
+            members: Vec::new(),
             pending_signals: Vec::new(),
             run_id,
         }
@@ -409,6 +440,13 @@ impl SharedState {
         let mut open_files = BTreeSet::new();
         for process in processes.iter().chain(&self.spawned) {
             self.pipes_with_readers.extend(process.captured_pipe());
+            // `$(…)` takes its output only at the end.
+            if let Some(pipe) = process
+                .captured_pipe()
+                .and_then(|id| self.pipes.get_mut(&id))
+            {
+                pipe.is_reader_starved = true;
+            }
             let substitutions = process.output_substitutions.iter();
             self.pipes_with_writers
                 .extend(substitutions.filter_map(|substitution| Some(substitution.reader?.1)));
@@ -438,13 +476,20 @@ impl SharedState {
             self.flush_files(files);
             self.files.retain(|file, _| open_files.contains(file));
         }
-        self.process_count = processes.len();
+        let is_running = |process: &&Process| !matches!(process.state, ProcessState::Exited(_));
+        let running = processes.iter().filter(is_running);
+        self.running_ids = running.map(|process| process.id).collect();
     }
 
     /// Writes the buffered output of all open files to the file system.
     pub(super) fn flush_files(&mut self, files: &mut Files) {
-        let failures = self.files.values_mut().filter_map(|file| file.flush(files));
-        self.effects.extend(failures);
+        for file in self.files.values_mut() {
+            if !file.flush(files) {
+                let text = format_file_error(&file.path, FileError::NoSpace).into_bytes();
+                let to = Output::Err;
+                self.effects.push(Effect::Print { to, text });
+            }
+        }
     }
 
     /// Opens a file for writing, truncating it unless `append` is set. Also handles `/dev/null` and
@@ -467,12 +512,16 @@ impl SharedState {
         Ok(OutputTarget::File(id))
     }
 
-    /// Writes `text` to a target. Returns `false` if the target is a pipe that has no reader or has
-    /// exceeded its total size limit.
-    pub(super) fn write(&mut self, to: OutputTarget, text: Vec<u8>, files: &mut Files) -> bool {
+    pub(super) fn write(
+        &mut self,
+        to: OutputTarget,
+        text: Vec<u8>,
+        files: &mut Files,
+    ) -> WriteOutcome {
         match to {
             _ if text.is_empty() => {}
             OutputTarget::Null => {}
+            OutputTarget::Closed => return WriteOutcome::Failed("Bad file descriptor"),
             OutputTarget::Terminal(to) => match self.effects.last_mut() {
                 Some(Effect::Print {
                     to: last,
@@ -485,31 +534,33 @@ impl SharedState {
                 _ => self.pipe_writes.push(PipeWrite { to, bytes: text }),
             },
             OutputTarget::File(file) => {
+                let buffered = self.files.values().map(OutputFile::buffered_len).sum();
                 let file = self.files.get_mut(&file);
-                self.effects
-                    .extend(file.and_then(|file| file.write(&text, files)));
+                if file.is_some_and(|file| !file.write(&text, buffered, files)) {
+                    return WriteOutcome::Failed(NO_SPACE);
+                }
             }
             OutputTarget::Pipe(number) => {
                 let has_reader = self.pipes_with_readers.contains(&number);
                 let Some(pipe) = self.pipes.get_mut(&number).filter(|_| has_reader) else {
-                    return false;
+                    return WriteOutcome::BrokenPipe;
                 };
                 pipe.write(&text);
                 if pipe.total_written > MAX_PIPE_TOTAL_BYTES {
                     pipe.limit = Some(programs::Limit::PipeBytes);
-                    return false;
+                    return WriteOutcome::BrokenPipe;
                 }
             }
         }
-        true
+        WriteOutcome::Written
     }
 
     /// Whether stdout or stderr is a full pipe, so that the writer must wait for the reader.
     pub(super) fn is_output_blocked(&self, streams: &Streams) -> bool {
         let full = |to: &OutputTarget| match to {
             OutputTarget::Pipe(pipe) => {
-                let pipe = self.pipes.get(pipe);
-                pipe.is_some_and(|pipe| pipe.unread_len() > PIPE_BUFFER_BYTES)
+                self.pipes.get(pipe).is_some_and(Pipe::is_full)
+                    && self.pipes_with_readers.contains(pipe)
             }
             _ => false,
         };
@@ -527,10 +578,13 @@ impl SharedState {
             InputSource::Terminal => self.terminal_input.read_until(limit, self.terminal_eof),
             InputSource::Pipe(number) => {
                 let at_eof = !self.pipes_with_writers.contains(&number);
-                match self.pipes.get_mut(&number) {
-                    Some(pipe) => pipe.read_until(limit, at_eof),
-                    None => Some(Event::EndOfInput { rest: Vec::new() }),
-                }
+                let Some(pipe) = self.pipes.get_mut(&number) else {
+                    return Some(Event::EndOfInput { rest: Vec::new() });
+                };
+                let event = pipe.read_until(limit, at_eof);
+                self.has_unblocked_writer |= pipe.is_full();
+                pipe.is_reader_starved = event.is_none();
+                event
             }
             InputSource::Null => Some(Event::EndOfInput { rest: Vec::new() }),
         }
@@ -573,6 +627,21 @@ impl SharedState {
     pub(super) fn remove_routes(&mut self, process: u32) {
         self.routes.owners.retain(|_, pair| pair.0 != process);
         self.routes.ids.retain(|number, _| number.0 != process);
+    }
+
+    /// Whether a process has a call, stream or timer that has not ended.
+    pub(super) fn has_routes(&self, process: u32) -> bool {
+        self.routes.owners.values().any(|owner| owner.0 == process)
+    }
+
+    /// Hands all calls, streams and timers of one process to another.
+    pub(super) fn move_routes(&mut self, from: u32, to: u32) {
+        let Routes { owners, ids, .. } = &mut self.routes;
+        for (route_id, owner) in owners.iter_mut().filter(|(_, owner)| owner.0 == from) {
+            ids.remove(owner);
+            owner.0 = to;
+            ids.insert(*owner, *route_id);
+        }
     }
 
     /// Cancels the unanswered calls of a process whose program has ended, and forgets its IDs.

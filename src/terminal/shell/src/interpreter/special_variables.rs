@@ -20,7 +20,7 @@ use crate::{
 use units::{Micros, Set};
 
 /// The value of `$$` in a shell that no other simulated shell started.
-const FIRST_SHELL_PID: u64 = 1_000;
+pub(super) const FIRST_SHELL_PID: u64 = 1_000;
 
 const MACHINE_TYPE: &str = "x86_64-pc-linux-gnu";
 

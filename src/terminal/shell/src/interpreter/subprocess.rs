@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use super::{
-    InterpreterState,
+    InterpreterState, MAIN_PROCESS_ID,
     builtins::to_string_lossy,
     process::{BufferedCommand, Process, ProcessState, WaitTarget},
     resolve::check_command_can_start,
@@ -130,10 +130,11 @@ impl Process {
                 let is_substitution = |pid: &u64| !state.listed_jobs().contains(pid);
                 let over =
                     over && !last.is_some_and(|pid| is_running(&pid) && is_substitution(&pid));
-                (
-                    (over && !has_other_scripts).then_some(0),
-                    state.jobs.clone(),
-                )
+                // What remains of another command line may be an orphan, which is not a job.
+                let has_jobs = self.id == MAIN_PROCESS_ID
+                    && has_other_scripts
+                    && state.listed_jobs().iter().any(is_running);
+                ((over && !has_jobs).then_some(0), state.jobs.clone())
             }
             WaitTarget::Pids(pids) => {
                 let last = pids.last().and_then(status).unwrap_or(127);
@@ -212,7 +213,7 @@ impl Process {
             return;
         }
         shared.flush_files(files);
-        memory.state = memory.state.for_new_process(files.is_root());
+        memory.state = self.state_for_new_process(files);
         let mut unset_use = self.unset_uses.running.clone();
         let read = if name == b"xargs" {
             let commands = xargs_commands(words, &text);
@@ -252,6 +253,7 @@ impl Process {
                 let id = shared.allocate_id();
                 let mut child = Self::new(id, Arc::new(code), 0, memory);
                 (child.streams, child.background) = (child_streams, self.background);
+                child.group = self.group_of_child(shared.pid_of(id));
                 child.unset_uses.inherited = unset_use;
                 if name != b"xargs" {
                     self.introduce_child_shell(&mut child, shared);

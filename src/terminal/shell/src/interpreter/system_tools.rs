@@ -4,7 +4,7 @@
 use super::{
     builtins::to_string_lossy,
     process::Process,
-    shared::{SharedState, Streams},
+    shared::{SharedState, Streams, WriteOutcome},
 };
 use crate::wrapper;
 use ctl::{Note, job::Effect};
@@ -111,7 +111,9 @@ impl Process {
             let entries: String = message.lines().map(entry).collect();
             let log = shared.open_for_writing(SYSLOG.as_bytes(), true, files);
             let log = log.map_err(|error| format!("{SYSLOG}: {error}"))?;
-            shared.write(log, entries.clone().into_bytes(), files);
+            if let WriteOutcome::Failed(reason) = shared.write(log, entries.clone().into(), files) {
+                return Err(format!("{SYSLOG}: {reason}"));
+            }
             Ok(if args.copy_to_stderr {
                 entries
             } else {

@@ -1,13 +1,14 @@
 //! The `timeout` command, which signals a program that runs for too long.
 
 use super::{
-    jobs::{parse_duration, parse_signal},
+    jobs::parse_duration,
     process::{Process, ProcessState},
     resolve::check_command_can_start,
     run::new_child_process,
     shared::{SharedState, Streams},
+    signals::{PendingSignal, SignalNumber},
 };
-use ctl::job::{Effect, Signal};
+use ctl::job::Effect;
 use units::{Files, Micros};
 
 /// The exit status of `timeout` when the command timed out.
@@ -20,7 +21,9 @@ const USAGE_ERROR_STATUS: i32 = 125;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct TimeoutState {
     pub(super) child: u32,
-    signal: Signal,
+    signal: SignalNumber,
+    /// `--foreground`: whether the children of the command get no signal.
+    spares_children: bool,
     expired: bool,
     /// `--preserve-status`: whether to exit with the child's status even after a timeout.
     preserve_status: bool,
@@ -32,20 +35,26 @@ impl TimeoutState {
     /// Signals the child when the timeout expires, or kills it when the `-k` delay expires.
     pub(super) fn on_timer(&mut self, process: u32, shared: &mut SharedState) {
         if self.expired {
-            self.signal = Signal::Kill;
+            self.signal = SignalNumber::KILL;
         }
         self.expired = true;
-        shared
-            .pending_signals
-            .push((shared.pid_of(self.child), self.signal));
+        self.signal_command(self.signal, shared);
         if let Some(after) = self.kill_after.take() {
             let timer = shared.register_route(process, 1);
             shared.effects.push(Effect::Timer { timer, after });
         }
     }
 
+    pub(super) fn signal_command(&self, signal: SignalNumber, shared: &mut SharedState) {
+        shared.pending_signals.push(PendingSignal {
+            pid: shared.pid_of(self.child),
+            signal,
+            is_for_group: !self.spares_children,
+        });
+    }
+
     pub(super) fn exit_status(&self, child_status: i32) -> i32 {
-        let preserve = self.preserve_status || self.signal == Signal::Kill;
+        let preserve = self.preserve_status || self.signal == SignalNumber::KILL;
         if self.expired && !preserve {
             TIMED_OUT_STATUS
         } else {
@@ -59,7 +68,8 @@ impl TimeoutState {
 fn parse_timeout_options(args: &[String]) -> Result<(TimeoutState, usize), Vec<u8>> {
     let mut timeout = TimeoutState {
         child: 0,
-        signal: Signal::Terminate,
+        signal: SignalNumber::TERM,
+        spares_children: false,
         expired: false,
         preserve_status: false,
         kill_after: None,
@@ -87,9 +97,8 @@ fn parse_timeout_options(args: &[String]) -> Result<(TimeoutState, usize), Vec<u
         match name {
             "--" => break,
             "--preserve-status" => timeout.preserve_status = true,
-            // Accepted but ignored: terminal signal routing and verbose diagnostics aren't
-            // simulated.
-            "--foreground" | "-v" | "--verbose" => {}
+            "--foreground" => timeout.spares_children = true,
+            "-v" | "--verbose" => {}
             "-k" | "--kill-after" => {
                 let text = value().unwrap_or_default();
                 let error = || format!("invalid time interval ‘{text}’");
@@ -98,7 +107,10 @@ fn parse_timeout_options(args: &[String]) -> Result<(TimeoutState, usize), Vec<u
             "-s" | "--signal" => {
                 let text = value().unwrap_or_default();
                 let error = || format!("‘{text}’: invalid signal");
-                timeout.signal = parse_signal(&text).flatten().ok_or_else(error)?;
+                timeout.signal = SignalNumber::parse(&text).ok_or_else(error)?;
+                if timeout.signal.pauses() {
+                    return Err(format!("‘{text}’: this signal is not simulated").into_bytes());
+                }
             }
             name if name.starts_with("--") => {
                 return Err(format!("unrecognized option '{option}'").into_bytes());
@@ -154,10 +166,8 @@ impl Process {
         match new_child_process(words, memory.environment(assignments), shared) {
             Ok(mut process) => {
                 (process.streams, process.background) = (streams, self.background);
-                process.memory.state.shell = self.memory.state.shell.for_new_process();
-                process.memory.state.is_root = files.is_root();
-                process.memory.state.working_directory =
-                    self.memory.state.working_directory.clone();
+                process.memory.state = self.state_for_new_process(files);
+                process.group = shared.pid_of(process.id);
                 process
                     .unset_uses
                     .inherited

@@ -8,31 +8,21 @@ use super::{
     position::Callee,
     process::{Process, ProcessState},
     shared::SharedState,
+    signals::SignalNumber,
 };
 use crate::{grammar::Op, variables::single_quote};
-use ctl::job::Signal;
 use units::Files;
 
-/// The signals and conditions that can be trapped, as `(name, number)`. `ERR` has no number
-/// and repeats its name.
-const TRAP_CONDITIONS: [(&str, &str); 6] = [
-    ("EXIT", "0"),
-    ("HUP", "1"),
-    ("INT", "2"),
-    ("QUIT", "3"),
-    ("TERM", "15"),
-    ("ERR", "ERR"),
-];
+/// bash has these conditions, but they never occur here.
+const UNSIMULATED_CONDITIONS: [&str; 4] = ["CHLD", "PIPE", "DEBUG", "RETURN"];
 
 /// Returns the canonical name of a trap condition given by number or by name, in any case and with
 /// or without `SIG`.
 fn parse_trap_condition(word: &str) -> Option<&'static str> {
-    let word = word.to_ascii_uppercase();
-    let word = word.strip_prefix("SIG").unwrap_or(&word);
-    let found = TRAP_CONDITIONS
-        .iter()
-        .find(|(name, number)| *name == word || *number == word);
-    found.map(|(name, _)| *name)
+    let word = if word == "0" { "EXIT" } else { word };
+    let mut names = ["EXIT", "ERR", "DEBUG", "RETURN"].into_iter();
+    let name = names.find(|name| name.eq_ignore_ascii_case(word));
+    name.or_else(|| SignalNumber::parse(word).map(SignalNumber::name))
 }
 
 impl Process {
@@ -40,15 +30,22 @@ impl Process {
     pub(super) fn trap_builtin(&mut self, print_traps: bool, args: &[String]) -> BuiltinOutput {
         let traps = &mut self.memory.state.traps;
         if print_traps || args.is_empty() {
-            let line = |(name, text): (&String, &String)| {
-                let prefix = if matches!(name.as_str(), "EXIT" | "ERR") {
-                    ""
-                } else {
-                    "SIG"
-                };
-                format!("trap -- {} {prefix}{name}\n", single_quote(text))
+            let is_asked = |name: &&str| {
+                args.is_empty()
+                    || args
+                        .iter()
+                        .any(|arg| parse_trap_condition(arg) == Some(name))
             };
-            return (traps.iter().map(line).collect(), String::new(), 0);
+            let line = |name: &str| {
+                let is_signal = SignalNumber::parse(name).is_some();
+                let prefix = if is_signal { "SIG" } else { "" };
+                let text = single_quote(traps.get(name)?);
+                Some(format!("trap -- {text} {prefix}{name}\n"))
+            };
+            let signals = SignalNumber::all().map(SignalNumber::name);
+            let names = ["EXIT"].into_iter().chain(signals).chain(["ERR"]);
+            let lines = names.filter(is_asked).filter_map(line);
+            return (lines.collect(), String::new(), 0);
         }
         let (text, signals) = match args {
             // `trap INT` is equivalent to `trap - INT`.
@@ -56,33 +53,44 @@ impl Process {
             [text, signals @ ..] => (text.as_str(), signals),
             [] => return stderr_and_status(String::new(), 0),
         };
+        let mut error = String::new();
         for signal in signals {
-            let Some(name) = parse_trap_condition(signal) else {
-                let known: String = TRAP_CONDITIONS
-                    .iter()
-                    .map(|(name, _)| format!(" {name}"))
-                    .collect();
-                let text = format!("trap: {signal}: invalid signal specification; supported:");
-                return stderr_and_status(text + &known, 1);
-            };
-            if text == "-" {
-                traps.remove(name);
-            } else {
-                traps.insert(name.to_owned(), text.to_owned());
+            match parse_trap_condition(signal) {
+                None => error = format!("trap: {signal}: invalid signal specification"),
+                Some(name) if text == "-" => drop(traps.remove(name)),
+                Some(name) if UNSIMULATED_CONDITIONS.contains(&name) => {
+                    error = format!("trap: {signal}: not simulated");
+                }
+                Some(name) => drop(traps.insert(name.to_owned(), text.to_owned())),
             }
         }
-        stderr_and_status(String::new(), 0)
+        let status = i32::from(!error.is_empty());
+        stderr_and_status(error, status)
     }
 
-    /// Returns the trap command for `signal`, or `None` if it isn't trapped. An empty command still
-    /// counts as a trap.
-    pub(super) fn trap_for_signal(&self, signal: Signal) -> Option<String> {
-        let name = match signal {
-            Signal::Interrupt => "INT",
-            Signal::Terminate => "TERM",
-            Signal::Kill => return None,
-        };
-        self.memory.state.traps.get(name).cloned()
+    /// Between two commands, starts the next queued trap, or resumes the `read` that a trap has
+    /// interrupted. Returns whether it did either.
+    pub(super) fn start_pending_trap(
+        &mut self,
+        shared: &mut SharedState,
+        files: &mut Files,
+    ) -> bool {
+        if self.pending_traps.is_empty() {
+            let depth = self.frames.len();
+            let Some((_, read)) = self.interrupted_reads.pop_if(|read| read.0 >= depth) else {
+                return false;
+            };
+            self.state = ProcessState::Reading(read);
+            return true;
+        }
+        let is_between_commands = self.word_stack.is_empty()
+            && self.assignments.is_empty()
+            && self.redirections.is_empty();
+        if is_between_commands {
+            let text = self.pending_traps.remove(0);
+            self.run_trap(&text, shared, files);
+        }
+        is_between_commands
     }
 
     /// Starts a trap command as a call before the next op. `$?` is restored when the trap returns.
@@ -118,6 +126,7 @@ impl Process {
         (self.code, self.pc, self.state) = (Arc::new(code), 0, ProcessState::Runnable);
         self.status = status;
         self.frames.clear();
+        self.interrupted_reads.clear();
         self.push_call(Callee::Trap(Vec::new()));
         self.signal_exit_code = None;
         true

@@ -282,6 +282,7 @@ impl Sed {
                 strerror(error)
             );
             work.print_error("sed", &text);
+            self.status = 4;
         }
     }
 

@@ -120,6 +120,8 @@ impl PendingPaste {
                 .find(|offer| offer.text == value.text)?;
             Some((value.range.clone(), offer.replacement()))
         });
+        let host_edits = self.preview.host_edits[index].iter();
+        let edits = edits.chain(host_edits.map(|(range, text)| (range.clone(), text.as_str())));
         paste::replace_ranges(&command.line, &edits.collect::<Vec<_>>())
     }
 
