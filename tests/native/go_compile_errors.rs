@@ -106,3 +106,102 @@ fn unsupported_go_features_are_reported_as_unsupported() {
         );
     }
 }
+
+/// Compiles a program on a stack that is smaller than a browser's, considering this build's larger frames.
+fn compile_on_small_stack(declarations: &str, body: &str) -> Result<(), String> {
+    let text = format!("package main\n{declarations}\nfunc main() {{\n{body}\n}}\n");
+    let thread = std::thread::Builder::new().stack_size(SMALL_STACK_BYTES);
+    let compiled =
+        thread.spawn(move || compile("main.go", &text, package_loader(Release::V3_7)).map(drop));
+    compiled
+        .expect("the thread starts")
+        .join()
+        .expect("the compiler does not panic")
+}
+
+const SMALL_STACK_BYTES: usize = 1 << 20;
+
+#[test]
+fn long_operator_chains_compile() {
+    for (start, link) in [
+        ("s", "+s"),
+        ("\"a\"", "+\"b\""),
+        ("n<n", "&&n<n"),
+        ("1<<n", "<<n"),
+        ("n==n", "==true"),
+    ] {
+        let body = format!(
+            "s, n := \"\", 1\nprintln(s, n, {start}{})",
+            link.repeat(2_000)
+        );
+        assert_eq!(compile_on_small_stack("", &body), Ok(()), "{link}");
+    }
+    let mismatch = compile_on_small_stack(
+        "",
+        &format!("n := 1\nprintln(n{}+\"a\")", "+n".repeat(2_000)),
+    );
+    assert!(mismatch.is_err_and(|error| error.contains("mismatched types")));
+}
+
+#[test]
+fn code_that_is_too_deep_is_refused() {
+    const COUNT: usize = 3_000;
+    let numbered = |line: fn(usize) -> String| (0..COUNT).map(line).collect::<Vec<_>>().join("\n");
+    let chain = |link: &str| format!("var t T\n_ = t{}", link.repeat(COUNT));
+    let recursive = "type T []T\nfunc (t T) f() T { return t }";
+    let nested_chains = format!(
+        "var t T\n_ = {}t{}",
+        "(".repeat(40),
+        format!("{})", "[0]".repeat(40)).repeat(40)
+    );
+    for (declarations, body) in [
+        ("type T int".to_owned(), chain("+t")),
+        (recursive.to_owned(), chain(".f()")),
+        (recursive.to_owned(), chain("[0]")),
+        (recursive.to_owned(), chain("[:]")),
+        (recursive.to_owned(), nested_chains),
+        ("type T *struct{ next T }".to_owned(), chain(".next")),
+        (String::new(), "if false {} else ".repeat(COUNT) + "{}"),
+        (
+            numbered(|n| format!("var a{n} = a{}", n + 1)) + "\nvar a3000 = 1",
+            String::new(),
+        ),
+        (
+            numbered(|n| format!("type T{n} []T{}", n + 1)) + "\ntype T3000 int",
+            String::new(),
+        ),
+        (
+            numbered(|n| format!("type T{} []T{n}", n + 1)) + "\ntype T0 int",
+            "var _ any = T3000{}".to_owned(),
+        ),
+        (
+            numbered(|n| format!("type T{} = func(T{n}, T{n})", n + 1)) + "\ntype T0 int",
+            "var _ any = T99(nil)".to_owned(),
+        ),
+        (
+            numbered(|n| format!("const c{} = c{n} + c{n}", n + 1)) + "\nconst c0 = \"a\"",
+            String::new(),
+        ),
+        (
+            String::new(),
+            format!(
+                "p0 := 1\n{}\n_ = p3000",
+                numbered(|n| format!("p{} := &p{n}", n + 1))
+            ),
+        ),
+    ] {
+        let error = compile_on_small_stack(&declarations, &body).expect_err(&body);
+        assert!(
+            error.contains(gocompiler::MISSING) || error.contains("levels deep"),
+            "{error}"
+        );
+    }
+    let calls = numbered(|n| format!("func f{n}() int {{ return f{}() }}", n + 1));
+    assert_eq!(
+        compile_on_small_stack(
+            &(calls + "\nfunc f3000() int { return 1 }\nvar a = f0()"),
+            ""
+        ),
+        Ok(())
+    );
+}

@@ -111,7 +111,7 @@ func PutKey(key string, value string) {
   await visitor.button("Run").click();
   const answered = async () => (await visitor.lastAnswer()).out.includes("2 <nil>");
   await visitor.until(answered, "the listing does not run");
-  assert.match(await field.inputValue(), /Added automatically: a Go program needs a main function\.\nfunc main\(\) \{\n\tPutKey\("hello", "world"\)/);
+  assert.equal(await field.inputValue(), listing, "Run leaves the lines, and so the breakpoints, where they are");
 
   // What lies beneath its call.
   await page.locator(".code-effect", { hasText: "created revision 2" }).click();
@@ -121,11 +121,11 @@ func PutKey(key string, value string) {
     assert.ok(text.includes(part), `${part} is missing in\n${text}`);
   }
 
-  const wrong = (await field.inputValue()).replace("fmt.Println(resp.Header.Revision, err)", "x := err");
+  const wrong = (await field.inputValue()).replace("fmt.Println(resp.Header.Revision, err)", "x := errr");
   await field.fill(wrong);
   await visitor.button("Run").click();
-  await page.locator(".program-errors").getByText("declared and not used: x").waitFor();
-  await page.locator(".code-line[data-at=wrong]", { hasText: "x := err" }).waitFor();
+  await page.locator(".program-errors").getByText("undefined: errr").waitFor();
+  await page.locator(".code-line[data-at=wrong]", { hasText: "x := errr" }).waitFor();
 
   await page.reload();
   await visitor.settled();

@@ -24,7 +24,7 @@ mod explanations;
 mod external_clients;
 mod found_programs;
 mod go_client_recovery;
-mod go_variables;
+mod go_fragments;
 mod goshell;
 mod graceful_shutdown;
 mod health;

@@ -5,8 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 
 use super::{
-    Adapter, Advice, Difference, GoCompleter, Mode, Outcome, Runner, RunnerRequest, SkipReason,
-    Substitution,
+    Adapter, Advice, Difference, Mode, Outcome, Runner, RunnerRequest, SkipReason, Substitution,
     access::expanded_variables,
     adapter::assigned_variables,
     compare::Comparison,
@@ -223,13 +222,6 @@ impl ArticleChecker {
             has_injected_fault: false,
             finished: false,
         }
-    }
-
-    /// Sets the function that turns snippets of Go into programs. Only the web app needs to.
-    #[must_use]
-    pub fn with_go_completer(mut self, completer: GoCompleter) -> Self {
-        self.runner = self.runner.with_go_completer(completer);
-        self
     }
 
     /// Returns the text of the article that a session was created for, or `None` if it is not an

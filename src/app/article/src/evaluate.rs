@@ -5,7 +5,7 @@ use crate::{
     access::Access,
     comments,
     compare::{CompareOptions, Comparison, compare_output},
-    go_blocks::{compile_error, real_go_rejects},
+    go_blocks::{compile_error, missing_setup_panic, real_go_rejects},
     requirements::{NEEDS_EXISTING_KEYS, requirement_from_diagnostic, requirement_from_notice},
 };
 use session::{Session, Status, view::LineKind};
@@ -26,7 +26,10 @@ const TRIAL_TIME: Micros = Micros::from_ms(200);
 pub(crate) fn read_output(session: &Session, shell: &str, first_line: u64) -> Vec<String> {
     let lines = session.shell_lines_from(shell, first_line).into_iter();
     let output = lines.filter(|line| matches!(line.kind, LineKind::Out | LineKind::Err));
-    output.map(|line| line.text).collect()
+    output
+        .map(|line| line.text)
+        .filter(|text| !goprogram::is_fragment_note(text))
+        .collect()
 }
 
 /// Runs `step` as `line`, and compares its output with the article's. Returns `None` if it doesn't
@@ -137,7 +140,13 @@ impl ArticleChecker {
                 self.runs[index].go_error = Some(error);
             }
             Some(error) => self.runs[index].skip_reason = Some(SkipReason::GoDoesNotCompile(error)),
-            None => {}
+            None => {
+                let panic =
+                    go_file.and_then(|file| missing_setup_panic(file, &self.runs[index].output));
+                if let Some(panic) = panic.cloned() {
+                    self.runs[index].skip_reason = Some(SkipReason::GoLacksSetup(panic));
+                }
+            }
         }
     }
 

@@ -1,23 +1,12 @@
 //! Decides how an article's blocks of Go run.
 //!
 //! A program that a later `go run` command names becomes that command's file. Any other program, and
-//! any snippet, runs where it stands. This module only looks at text, because the web app loads the
+//! any fragment, runs where it stands. This module only looks at text, because the web app loads the
 //! compiler on demand.
 
 use crate::{Block, BlockKind};
 
 pub(crate) const DEFAULT_FILE: &str = "main.go";
-
-/// Adds whatever a snippet lacks of the package clause, imports, client and `main`.
-pub type GoCompleter = fn(&str) -> Option<String>;
-
-/// The web app's main bundle leaves out the compiler, and provides its own completer.
-pub(crate) fn default_completer(source: &str) -> Option<String> {
-    if cfg!(target_arch = "wasm32") {
-        return None;
-    }
-    goprogram::with_generated_main(source, "Added by etcdscope")
-}
 
 /// The file that a `go run` command needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,38 +28,61 @@ fn starts_declaration(line: &str) -> bool {
         .any(|keyword| line.starts_with(keyword))
 }
 
-/// Whether a line starts with a call or with `:=`. An excerpt may start with anything else.
-fn starts_statement(line: &str) -> bool {
-    let is_name = |text: &str| {
-        let is_part = |ch: char| ch.is_alphanumeric() || "_.".contains(ch);
-        !text.is_empty() && text.chars().all(is_part)
-    };
-    line.contains(" := ") || line.split_once('(').is_some_and(|(name, _)| is_name(name))
-}
-
-/// Whether a statement looks like no other language's: it has `:=`, or calls an exported name.
+/// Whether a statement looks like no other language's. Python has `a, b = f()` too.
 fn is_distinctly_go(line: &str) -> bool {
-    let callee = line.split_once('(').map_or("", |(name, _)| name);
-    let calls_export = (callee.rsplit_once('.'))
-        .is_some_and(|(_, name)| name.starts_with(|ch: char| ch.is_ascii_uppercase()));
+    let is_plain_assignment =
+        line.contains(" = ") && !line.contains("err") && !line.contains("clientv3");
     line.starts_with(|ch: char| ch.is_ascii_lowercase() || ch == '_')
-        && starts_statement(line)
-        && (line.contains(" := ") || calls_export)
+        && paste::is_go_statement(line)
+        && !is_plain_assignment
 }
 
-/// Whether a block is Go that could run. Some sites label every block as Go, even commands.
+/// Whether a block is Go. Some sites label every block as Go, even commands and their output.
 pub(crate) fn is_source(block: &Block) -> bool {
     let BlockKind::Code(language) = &block.kind else {
         return false;
     };
-    let first = code_lines(block).next().unwrap_or_default();
+    let first = code_lines(block)
+        .find(|line| *line != "...")
+        .unwrap_or_default();
     match language.as_str() {
-        "go" | "golang" => starts_declaration(first) || starts_statement(first),
+        "go" | "golang" => {
+            let is_command = |line: &str| {
+                let line = line.trim_start_matches(['.', '/']);
+                ["$ ", "etcdctl ", "etcdutl ", "go run "]
+                    .iter()
+                    .any(|start| line.starts_with(start))
+            };
+            let starts_call = first
+                .split_once('(')
+                .is_some_and(|(callee, _)| !callee.contains([' ', ':']));
+            let has_go_line = |line: &str| starts_declaration(line) || paste::is_go_statement(line);
+            starts_declaration(first)
+                || !code_lines(block).any(is_command)
+                    && (starts_call
+                        || code_lines(block).any(has_go_line)
+                        || paste::extract_go_source(&block.text()).is_some())
+        }
         // Some generators leave out the language.
-        "" if starts_declaration(first) => code_lines(block).any(|line| line.starts_with("func ")),
+        "" if starts_declaration(first) => {
+            code_lines(block).any(|line| line.starts_with("func ") || line.contains("clientv3."))
+        }
         "" => is_distinctly_go(first),
         _ => first == "package main",
     }
+}
+
+/// Whether a row of an article shows that its Go uses etcd's client.
+pub(crate) fn mentions_client(row: &str) -> bool {
+    [
+        "clientv3",
+        "concurrency.New",
+        "cli.Put(",
+        "cli.Get(",
+        "cli.Watch(",
+    ]
+    .iter()
+    .any(|sign| row.contains(sign))
 }
 
 fn has_main(block: &Block) -> bool {
@@ -100,39 +112,25 @@ fn balanced_source(block: &Block) -> String {
     source
 }
 
-/// Returns the file for a block that runs where it stands. Statements get the functions that they
-/// call from earlier blocks.
+/// Returns the file for a block that runs where it stands.
 pub(crate) fn file_for_block(blocks: &[Block], index: usize) -> GoFile {
     let mut source = balanced_source(&blocks[index]);
-    if !code_lines(&blocks[index])
-        .next()
-        .is_some_and(starts_declaration)
-    {
-        let mut functions = String::new();
-        for earlier in blocks[..index]
-            .iter()
-            .rev()
-            .filter(|block| is_source(block))
-        {
-            let names = code_lines(earlier)
-                .filter_map(|line| Some(line.strip_prefix("func ")?.split_once('(')?.0));
-            let is_needed = |name: &&str| {
-                !name.is_empty()
-                    && calls(&source, name)
-                    && !functions.contains(&format!("func {name}("))
-            };
-            let needed: Vec<&str> = names.filter(is_needed).collect();
-            let starts_file = code_lines(earlier).any(|line| line.starts_with("package "));
-            if !needed.is_empty() && !starts_file && !has_main(earlier) {
-                source = needed
-                    .iter()
-                    .fold(source, |source, name| unqualify(&source, name));
-                functions.push_str(&balanced_source(earlier));
-            }
-        }
-        if !functions.is_empty() {
-            source = format!("{functions}\nfunc main() {{\n{source}}}\n");
-        }
+    let functions = code_lines(&blocks[index])
+        .filter_map(|line| Some(line.strip_prefix("func ")?.split_once('(')?.0));
+    let is_called_later = |name: &str| {
+        let later = blocks[index + 1..].iter().filter(|block| is_source(block));
+        let mut lines = later
+            .filter(|block| {
+                !code_lines(block).any(|line| line.starts_with(&format!("func {name}(")))
+            })
+            .flat_map(code_lines);
+        !name.is_empty() && lines.any(|line| calls(line, name))
+    };
+    let borrows = !goprogram::is_complete_program(&source)
+        && append_later_declarations(&mut source, blocks, index);
+    // Only a fragment without statements has its functions called with sample arguments.
+    if !has_main(&blocks[index]) && (borrows || functions.into_iter().any(is_called_later)) {
+        source.push_str("{} // The article calls these functions itself.\n");
     }
     GoFile {
         name: DEFAULT_FILE.to_owned(),
@@ -141,23 +139,74 @@ pub(crate) fn file_for_block(blocks: &[Block], index: usize) -> GoFile {
     }
 }
 
-fn calls(source: &str, name: &str) -> bool {
-    source.contains(&format!("{name}(")) && !source.contains(&format!("cli.{name}("))
+/// Appends the later blocks that declare what `source` uses, because articles often show a function before
+/// its helpers. Returns whether there were any.
+fn append_later_declarations(source: &mut String, blocks: &[Block], index: usize) -> bool {
+    let has_only_declarations = |block: &&Block| {
+        let mut outer = block
+            .rows
+            .iter()
+            .map(|row| row.1.as_str())
+            .filter(|row| row.starts_with(char::is_alphabetic));
+        is_source(block)
+            && !has_main(block)
+            && outer.all(|row| row.starts_with("func ") || row.starts_with("type "))
+    };
+    let mut later: Vec<&Block> = blocks[index + 1..]
+        .iter()
+        .filter(has_only_declarations)
+        .collect();
+    let earlier: String = blocks[..index]
+        .iter()
+        .filter(|block| is_source(block))
+        .map(balanced_source)
+        .collect();
+    let length = source.len();
+    while let Some(at) = later
+        .iter()
+        .position(|block| code_lines(block).any(|line| is_missing(line, source, &earlier)))
+    {
+        source.push_str(&balanced_source(later.remove(at)));
+    }
+    source.len() > length
 }
 
-/// Turns `src.Name(` into `Name(`, because all functions end up in one file.
-fn unqualify(source: &str, name: &str) -> String {
-    let (call, mut result) = (format!(".{name}("), String::new());
-    for part in source.split_inclusive(&call) {
-        match part.strip_suffix(&call) {
-            Some(before) => {
-                result.push_str(before.trim_end_matches(char::is_alphanumeric));
-                result.push_str(&call[1..]);
-            }
-            None => result.push_str(part),
+/// Whether `line` declares a function, method or type that `source` uses, and that neither it nor the
+/// `earlier` code declares.
+fn is_missing(line: &str, source: &str, earlier: &str) -> bool {
+    let is_shown = |text: &str| source.contains(text) || earlier.contains(text);
+    let uses = |text: &str| {
+        let mut uses = source.match_indices(text);
+        uses.any(|(at, _)| {
+            !source[..at].ends_with(|ch: char| ch.is_alphanumeric() || "._".contains(ch))
+        })
+    };
+    let words = line.split(|ch: char| !ch.is_alphanumeric() && ch != '_');
+    match words.filter(|word| !word.is_empty()).collect::<Vec<_>>()[..] {
+        ["func", _, receiver, name, ..] if line.starts_with("func (") => {
+            is_shown(&format!("type {receiver} "))
+                && source.contains(&format!(".{name}("))
+                && !is_shown(&format!("{receiver}) {name}("))
         }
+        ["func", name, ..] if !line.starts_with("func (") => {
+            uses(&format!("{name}(")) && !is_shown(&format!("func {name}("))
+        }
+        ["type", name, ..] => {
+            (uses(&format!("{name}{{")) || uses(&format!("*{name})")))
+                && !is_shown(&format!("type {name} "))
+        }
+        _ => false,
     }
-    result
+}
+
+fn calls(line: &str, name: &str) -> bool {
+    line.match_indices(&format!("{name}(")).any(|(at, _)| {
+        let before = &line[..at];
+        !before.ends_with(char::is_alphanumeric)
+            && !["cli.", "client.", "kv."]
+                .iter()
+                .any(|client| before.ends_with(client))
+    })
 }
 
 /// Returns the file or directory after `go run`.
@@ -214,9 +263,15 @@ pub(crate) fn compile_error<'a>(file: &str, output: &'a [String]) -> Option<&'a 
     let first = output.iter().find(|row| !row.starts_with("# "))?;
     let is_error = first
         .trim_start_matches("./")
-        .starts_with(&format!("{file}:"))
-        || first.starts_with("package command-line-arguments");
+        .starts_with(&format!("{file}:"));
     is_error.then_some(first)
+}
+
+/// Returns the panic of a fragment that has used a nil pointer. The article may have left out the code
+/// that sets it.
+pub(crate) fn missing_setup_panic<'a>(file: &GoFile, output: &'a [String]) -> Option<&'a String> {
+    let mut panics = output.iter().filter(|row| row.starts_with("panic: "));
+    panics.find(|row| row.contains("nil pointer") && !goprogram::is_complete_program(&file.source))
 }
 
 /// Whether the compiler's `errors` are the program's own. They are not if the file is an excerpt, uses what
@@ -234,9 +289,7 @@ pub(crate) fn real_go_rejects<'a>(
             || line.contains("{ ... }")
             || line.contains("省略")
     };
-    let is_whole = lines().any(|line| line == "package main")
-        && lines().any(|line| line.starts_with("func main()"))
-        && !lines().any(is_omission);
+    let is_whole = goprogram::is_complete_program(&file.source) && !lines().any(is_omission);
     let undefined: Vec<&str> = errors
         .iter()
         .filter_map(|error| Some(error.split_once("undefined: ")?.1))

@@ -52,7 +52,6 @@ pub use adapter::{Adapter, Preview, Proposal, Substitution};
 pub use checker::{ARTICLE_FILE, ArticleChecker};
 pub use comments::CommentStyle;
 pub use compare::{ClusterValueKind, Difference};
-pub use go_blocks::GoCompleter;
 pub use inline_commands::InlineCommand;
 pub use page::{Attributes, BlockOutline, redirect_job};
 pub use plan::{Article, BlockSpan, OutputPlacement, PlannedCommand, SpanKind};

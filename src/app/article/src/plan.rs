@@ -182,7 +182,7 @@ impl Article {
         };
         let mut parser = Parser::new(targets_control_plane);
         let mut rows = blocks.iter().flat_map(|block| &block.rows);
-        let uses_go_client = rows.any(|row| row.1.contains("clientv3"));
+        let uses_go_client = rows.any(|row| go_blocks::mentions_client(&row.1));
         for (index, block) in blocks.iter().enumerate() {
             let (first_step, own) = (article.steps.len(), &options[index]);
             let mut spans = article.apply_options(block, own);

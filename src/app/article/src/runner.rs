@@ -12,8 +12,7 @@ use crate::{
     Adapter, Article, PlannedCommand, Substitution,
     adapter::{Context, grants_lease},
     evaluate::read_output,
-    go_blocks::{self, GoCompleter},
-    linger, passwords,
+    go_blocks, linger, passwords,
     pause::{Pause, find_witness},
 };
 use session::{
@@ -111,7 +110,6 @@ enum Stage {
 pub struct Runner {
     steps: Vec<PlannedCommand>,
     pauses: BTreeMap<usize, Pause>,
-    complete_go: GoCompleter,
     /// The leases that existed when the current Go program started.
     older_leases: Vec<LeaseId>,
     /// The time until which to stay with the current command, once that has been decided.
@@ -147,7 +145,6 @@ impl Runner {
         Self {
             steps: article.steps.clone(),
             pauses: article.pauses.clone(),
-            complete_go: go_blocks::default_completer,
             older_leases: Vec::new(),
             linger_until: None,
             interrupted_at: None,
@@ -177,13 +174,6 @@ impl Runner {
     #[must_use]
     pub fn without_first_wait(mut self) -> Self {
         self.pauses.remove(&self.remaining.start);
-        self
-    }
-
-    /// Sets the function that turns snippets of Go into programs. Only the web app needs to.
-    #[must_use]
-    pub fn with_go_completer(mut self, completer: GoCompleter) -> Self {
-        self.complete_go = completer;
         self
     }
 
@@ -404,11 +394,9 @@ impl Runner {
                 self.setup.extend(adapter.setup_commands(&context));
                 self.stage = Stage::Pause;
                 let file = self.steps[index].go_file.as_ref()?;
-                let source =
-                    (self.complete_go)(&file.source).unwrap_or_else(|| file.source.clone());
                 return Some(RunnerRequest::Apply(Input::File {
                     path: session.resolve_path(&self.shell, &file.name),
-                    bytes: source.into_bytes().into(),
+                    bytes: file.source.clone().into_bytes().into(),
                 }));
             }
             Stage::Pause => {

@@ -67,8 +67,11 @@ sentences! {
         "it depends on revision {revision} of the author's cluster, and no earlier output shows a revision",
         "它依赖作者集群的 revision {revision}，而前面的输出中没有出现过 revision";
     GoDoesNotCompile(error: String)
-        "this Go code does not compile by itself in the simulator: {error}",
-        "这段 Go 代码在模拟器中无法单独编译：{error}";
+        "this Go code cannot run in the simulator, even after the earlier blocks: {error}",
+        "即使接在前面的代码块之后，这段 Go 代码也无法在模拟器中运行：{error}";
+    GoLacksSetup(panic: String)
+        "this Go code uses a nil value, so the article may have left out its setup: {panic}",
+        "这段 Go 代码用到了 nil 值，文中可能省略了它的初始化：{panic}";
     ApplicationKeys
         "the output includes keys or values that only the article's application can have written",
         "输出中有些 key 或值只可能由文中的应用程序写入";

@@ -393,6 +393,7 @@ impl Scene {
         }
         match exit {
             Some(code) => self.finish_command(shell_index, code),
+            None if self.is_command_detached(shell_index) => self.finish_command(shell_index, 0),
             None => self.forward_kill_signals(shell_index),
         }
         self.deliver_deferred_events();

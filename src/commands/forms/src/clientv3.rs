@@ -46,6 +46,7 @@ pub fn go_help() -> String {
     format!(
         "Type a Go call to run it. The result is printed with %+v.\n\
          cli is a clientv3 client, and ctx is context.Background().\n\
+         Each line continues the earlier ones, and can use their variables.\n\
          leaseResp.ID is the last lease granted in this shell.\n\
          Press Ctrl-C to stop a Watch or KeepAlive.\n\
          To run a full program, use the Program tab or go run FILE.go.\n\n\

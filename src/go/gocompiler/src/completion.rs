@@ -3,10 +3,10 @@
 
 use super::{
     check::{COMPLETION_PLACEHOLDER, Checker, ObjectKind, Qualifier},
-    editor::with_generated_main,
     library::{import_path_for_name, package_loader, resolve_imports},
     parse::parse_file,
     scan::Scanner,
+    snippet::with_generated_main,
     token::{Pos, Token},
     types::{Id, Type},
 };

@@ -1,8 +1,9 @@
 //! A compiler and formatter for a subset of Go, with a standard library and the etcd client.
 //!
 //! `compile` parses and type-checks a single-file program, and emits `Code` for the `gomachine`
-//! crate to run. Errors use the wording of Go's own compiler. The crate also has editor helpers,
-//! such as syntax highlighting. It must not depend on the simulation or the UI.
+//! crate to run. `FragmentCompiler` does the same for code that is not a complete program. Errors
+//! use the wording of Go's own compiler. The crate also has editor helpers, such as syntax
+//! highlighting. It must not depend on the simulation or the UI.
 
 mod check;
 mod completion;
@@ -11,8 +12,10 @@ mod editor;
 mod emit;
 mod export;
 mod format;
+mod fragment;
 mod library;
 mod parse;
+mod sample_calls;
 mod scan;
 mod show;
 mod snippet;
@@ -23,14 +26,15 @@ mod type_names;
 mod types;
 
 pub use completion::{complete_member, completions};
-pub use editor::{Highlight, highlight, with_generated_main};
+pub use editor::{Highlight, highlight};
 pub use export::{import_paths, rewrite_for_real_etcd};
 pub use format::format_source;
+pub use fragment::{Fragment, FragmentCompiler, is_fragment_note, translate_fragment_note};
 use gomachine::code::Code;
 pub use library::{
     PACKAGE_ALTERNATIVES, SUPPORTED_PACKAGES_INTRO, package_loader, third_party_packages,
 };
-pub use statements::{declared_variables, infer_imports, trim_statement};
+pub use snippet::with_generated_main;
 
 use check::Checker;
 use emit::Emitter;
@@ -63,13 +67,20 @@ pub fn compile(
         }
         Err(error) => {
             errors.push(error);
-            return Err(format_errors(name, text, errors));
+            return Err(format_errors(name, (text, 0), errors));
         }
     };
     library::resolve_imports(&mut file.imports);
     let exists = |path: &str| library(path).is_some();
-    if let Some(load_error) = package_load_error(name, text, &file, exists) {
+    if let Some(load_error) = package_load_error(name, (text, 0), &file, exists) {
         return Err(load_error);
+    }
+    if file
+        .package
+        .as_ref()
+        .is_some_and(|name| name.text != "main")
+    {
+        return Err("package command-line-arguments is not a main package".to_owned());
     }
     let package = checker.add_package("main", vec![file]);
     checker.check_package(package);
@@ -78,24 +89,17 @@ pub fn compile(
         let errors = errors
             .into_iter()
             .map(|error| checker.with_original_positions(error));
-        return Err(format_errors(name, text, errors.collect()));
+        return Err(format_errors(name, (text, 0), errors.collect()));
     }
-    if checker.find_package_object(package, "main").is_none() {
+    let Some(main) = checker.find_package_object(package, "main") else {
         let message = "runtime.main_main·f: function main is undeclared in the main package";
         return Err(format!("{ERROR_HEADER}\n{message}"));
-    }
-    // An unnamed program is a single typed line, so it has no source lines to display.
-    let emitter = Emitter::new(checker, if name.is_empty() { "" } else { text });
+    };
+    let mut emitter = Emitter::new(checker);
+    emitter.add_source(name, text, 0..text.len() as Pos);
     emitter
-        .compile_program(package)
-        .map_err(|errors| format_errors(name, text, errors))
-}
-
-/// Returns whether `statement` is syntactically valid as the body of a Go function.
-pub fn is_valid_statement(statement: &str) -> bool {
-    let text = format!("package main\nfunc main() {{ {statement}\n}}");
-    let (parsed, errors) = parse::parse_file(&text, 0, &mut 0);
-    parsed.is_ok() && errors.is_empty()
+        .compile_program(main)
+        .map_err(|errors| format_errors(name, (text, 0), errors))
 }
 
 /// The phrase that error messages use for Go features that etcdscope does not implement.
@@ -108,11 +112,11 @@ const MESSAGES_MAX: usize = 10;
 /// The line that `go run` prints above the compiler's errors.
 const ERROR_HEADER: &str = "# command-line-arguments";
 
-/// Returns the error that the `go` command reports before compiling: unknown imports, or a package
-/// other than `main`. Returns `None` if there is no such error.
+/// Returns the error that the `go` command reports before compiling: unknown imports. `text` starts at
+/// the position `start`.
 fn package_load_error(
     name: &str,
-    text: &str,
+    (text, start): (&str, Pos),
     file: &File,
     exists: impl Fn(&str) -> bool,
 ) -> Option<String> {
@@ -126,17 +130,13 @@ fn package_load_error(
         .iter()
         .zip(library::missing_package_errors(&paths))
         .map(|(import, message)| {
-            format!("{name}:{}: {message}", format_line_column(text, import.pos))
+            format!(
+                "{name}:{}: {message}",
+                format_line_column(text, import.pos - start)
+            )
         })
         .collect();
-    if !lines.is_empty() {
-        return Some(lines.join("\n"));
-    }
-    let is_not_main = file
-        .package
-        .as_ref()
-        .is_some_and(|name| name.text != "main");
-    is_not_main.then(|| "package command-line-arguments is not a main package".to_owned())
+    (!lines.is_empty()).then(|| lines.join("\n"))
 }
 
 /// Formats a source position as `LINE:COLUMN`.
@@ -153,8 +153,9 @@ fn line_number(text: &str, pos: Pos) -> usize {
 }
 
 /// Formats errors as Go's compiler does: sorted by position, without duplicates on a line, and
-/// limited to `MESSAGES_MAX`.
-fn format_errors(name: &str, text: &str, errors: Vec<CompileError>) -> String {
+/// limited to `MESSAGES_MAX`. `text` starts at the position `start`.
+fn format_errors(name: &str, (text, start): (&str, Pos), errors: Vec<CompileError>) -> String {
+    let line_number = |text: &str, pos: Pos| line_number(text, pos.saturating_sub(start));
     let mut reported: Vec<CompileError> = Vec::new();
     for error in errors {
         let same = |known: &CompileError| {
@@ -168,7 +169,12 @@ fn format_errors(name: &str, text: &str, errors: Vec<CompileError>) -> String {
     let last = reported.get(MESSAGES_MAX - 1).map(|error| error.0);
     reported.sort();
     reported.extend(last.map(|last| (last, "too many errors".to_owned())));
-    let format_position = |pos: Pos| format!("./{name}:{}", format_line_column(text, pos));
+    let format_position = |pos: Pos| {
+        format!(
+            "./{name}:{}",
+            format_line_column(text, pos.saturating_sub(start))
+        )
+    };
     let format_error = |(pos, message): CompileError| {
         let parts = message.split('\u{1}').enumerate();
         let message: String = parts

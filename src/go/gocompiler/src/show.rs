@@ -1,6 +1,14 @@
 //! Formats expressions for error messages.
 
+use std::fmt;
+
 use super::syntax::{ArrayLength, Expr, ExprKind, Field, Signature};
+
+impl fmt::Display for Expr {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&format_expr(self))
+    }
+}
 
 pub(super) fn format_expr_list(items: &[Expr]) -> String {
     let items: Vec<String> = items.iter().map(format_expr).collect();
@@ -41,6 +49,15 @@ fn format_union(terms: &[(bool, Expr)]) -> String {
     };
     let terms: Vec<String> = terms.iter().map(format_term).collect();
     terms.join(" | ")
+}
+
+fn format_operations(expr: &Expr) -> String {
+    let chain: Vec<_> = expr.operations().collect();
+    let mut parts = Vec::from_iter(chain.last().map(|first| format_expr(first.left)));
+    for operation in chain.iter().rev() {
+        parts.extend([operation.op.text().to_owned(), format_expr(operation.right)]);
+    }
+    parts.join(" ")
 }
 
 /// Formats an expression on one line. Function bodies and the elements of composite literals are
@@ -98,9 +115,7 @@ pub(super) fn format_expr(expr: &Expr) -> String {
         }
         ExprKind::Star(inner) => format!("*{}", show(inner)),
         ExprKind::Unary(op, inner) => format!("{}{}", op.text(), show(inner)),
-        ExprKind::Binary(op, operands) => {
-            format!("{} {} {}", show(&operands.0), op.text(), show(&operands.1))
-        }
+        ExprKind::Binary(..) => format_operations(expr),
         ExprKind::ArrayType(length, inner) => {
             let length = match length {
                 ArrayLength::Slice => String::new(),

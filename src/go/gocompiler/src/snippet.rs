@@ -1,7 +1,12 @@
-//! Completes a snippet that was copied from an article, such as one function, into a program.
+//! Writes a fragment out as a program of its own, for exporting it and for completing its names.
 
 use super::{
-    editor::append_main, infer_imports, library::current_import_path, parse, syntax::File,
+    fragment::TUTORIAL_FUNCTIONS,
+    library::with_client_version,
+    parse,
+    sample_calls::sample_calls,
+    statements::infer_imports,
+    syntax::{Declaration, File},
 };
 
 const PACKAGE_CLAUSE: &str = "package main\n\n";
@@ -11,9 +16,63 @@ const IMPLICIT_VARIABLES: [(&str, &str); 2] = [
     ("ctx", "var ctx = context.Background()"),
     (
         "cli",
-        "var cli, _ = clientv3.New(clientv3.Config{\n\tEndpoints: []string{\"127.0.0.1:2379\"},\n})",
+        "var cli, _ = clientv3.New(clientv3.Config{\n\tEndpoints: []string{\"127.0.0.1:2379\", \"127.0.0.1:22379\", \"127.0.0.1:32379\"},\n})",
     ),
 ];
+
+/// Turns a fragment into a program. Renames the package to `main` and appends a `main` function, headed
+/// by `comment`, that calls the functions with sample arguments. A fragment without a package clause also
+/// gets its imports and an etcd client.
+///
+/// Returns `None` if the text doesn't parse, or is a program already.
+pub fn with_generated_main(text: &str, comment: &str) -> Option<String> {
+    append_main(text, comment).or_else(|| complete_snippet(text, comment))
+}
+
+/// Does the work of [`with_generated_main`] for a file that has a package clause.
+fn append_main(text: &str, comment: &str) -> Option<String> {
+    let file = parse::parse_file(text, 0, &mut 0).0.ok()?;
+    let mut lines = sample_calls(&file);
+    let mut names = file.declarations.iter().flat_map(Declaration::names);
+    if lines.is_empty() || names.any(|name| name.text == "main") {
+        return None;
+    }
+    let goroutines = lines
+        .iter()
+        .take_while(|line| line.starts_with("go "))
+        .count();
+    if goroutines > 0 && file.imports.iter().any(|import| import.path == "time") {
+        lines.insert(goroutines, "time.Sleep(100 * time.Millisecond)".to_owned());
+    }
+    let package = file.package.as_ref()?;
+    let start = package.pos as usize;
+    let end = start + package.text.len();
+    let body = lines.join("\n\t");
+    Some(format!(
+        "{}main{}\n\n// {comment}\nfunc main() {{\n\t{body}\n}}\n",
+        &text[..start],
+        text[end..].trim_end(),
+    ))
+}
+
+/// Whether statements call one of the tutorial's functions, which fragments can use without declaring them.
+fn calls_tutorial(statements: &str) -> bool {
+    let names = TUTORIAL_FUNCTIONS
+        .lines()
+        .filter_map(|line| Some(line.strip_prefix("func ")?.split_once('(')?.0));
+    let is_called = |name: &str| {
+        let mut lines = statements.lines().map(|line| {
+            line.trim()
+                .trim_start_matches("go ")
+                .trim_start_matches("src.")
+        });
+        lines.any(|line| {
+            line.strip_prefix(name)
+                .is_some_and(|rest| rest.starts_with('('))
+        })
+    };
+    names.into_iter().any(is_called)
+}
 
 fn parse_declarations(text: &str) -> Option<File> {
     parse::parse_file(&format!("{PACKAGE_CLAUSE}{text}"), 0, &mut 0)
@@ -23,7 +82,7 @@ fn parse_declarations(text: &str) -> Option<File> {
 
 /// Adds whatever is missing of the package clause, imports, client and `main`. Returns `None` if
 /// `text` has a package clause, or is neither declarations nor statements.
-pub(super) fn complete_snippet(text: &str, comment: &str) -> Option<String> {
+fn complete_snippet(text: &str, comment: &str) -> Option<String> {
     let text = Some(text.trim()).filter(|text| text.contains('('))?;
     let readings = [
         format!("{text}\n"),
@@ -44,14 +103,14 @@ pub(super) fn complete_snippet(text: &str, comment: &str) -> Option<String> {
             body = format!("{body}\n{declaration}\n");
         }
     }
-    let imports: String = infer_imports(&body, &[])
+    let imports: String = infer_imports(&body)
         .into_iter()
         .filter(|path| {
             let mut imported = file.imports.iter();
             !imported.any(|import| package_name(&import.path) == package_name(path))
                 && is_undeclared(&body, package_name(path))
         })
-        .map(|path| format!("import {:?}\n", current_import_path(path)))
+        .map(|path| format!("import {:?}\n", with_client_version(path, 0)))
         .collect();
     Some(format!("{PACKAGE_CLAUSE}{imports}\n{body}"))
 }
@@ -77,7 +136,11 @@ fn wrap_statements(text: &str) -> String {
     {
         lines.push("time.Sleep(time.Minute)".to_owned());
     }
-    format!("func main() {{\n{}\n}}\n", indent(&lines.join("\n")))
+    let main = format!("func main() {{\n{}\n}}\n", indent(&lines.join("\n")));
+    match calls_tutorial(text) {
+        true => main.replace("\tsrc.", "\t").replace("go src.", "go ") + TUTORIAL_FUNCTIONS,
+        false => main,
+    }
 }
 
 /// Indents statements by one level, unless that would change a raw string.
@@ -148,5 +211,29 @@ mod tests {
             );
             assert_eq!(with_generated_main(&program, ""), None);
         }
+    }
+
+    #[test]
+    fn go_file_without_main_gets_a_generated_main_that_calls_its_functions() {
+        let text = "package src\n\nimport \"time\"\n\nfunc Put(key, value string, ttl int64) {}\n\n\
+                    func Watch(key string) {\n\tfor {\n\t\ttime.Sleep(1)\n\t}\n}\n\n\
+                    func odd(c chan int) {}\n";
+        let program = with_generated_main(text, "Added").expect("the file has callable functions");
+        assert!(program.starts_with("package main\n"), "{program}");
+        let added = program
+            .split_once("// Added")
+            .expect("the comment is in the output")
+            .1;
+        assert_eq!(
+            added,
+            "\nfunc main() {\n\tgo Watch(\"hello\")\n\ttime.Sleep(100 * time.Millisecond)\n\t\
+             Put(\"hello\", \"world\", 200)\n}\n"
+        );
+        assert_eq!(with_generated_main(&program, ""), None);
+        assert_eq!(
+            with_generated_main("package src\nfunc odd(c chan int) {}", ""),
+            None
+        );
+        assert_eq!(with_generated_main("no program", ""), None);
     }
 }

@@ -32,6 +32,21 @@ pub(super) enum Declaration {
     Func(Function),
 }
 
+impl Declaration {
+    /// Returns the names that this declares in its scope. A method and `init` declare none.
+    pub(super) fn names(&self) -> &[Name] {
+        match self {
+            Self::Const(ConstSpec { names, .. }) | Self::Var(VarSpec { names, .. }) => names,
+            Self::Func(function) if function.receiver.is_some() || function.name.text == "init" => {
+                &[]
+            }
+            Self::Type(TypeDeclaration { name, .. }) | Self::Func(Function { name, .. }) => {
+                std::slice::from_ref(name)
+            }
+        }
+    }
+}
+
 /// One entry of a `const` declaration, such as `A, B int = 1, 2`. If the source omits the type and
 /// values, they are copied from the previous entry.
 #[derive(Clone, Debug)]
@@ -100,13 +115,59 @@ pub(super) struct Block {
     pub(super) end: Pos,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub(super) struct Expr {
     /// The position of the expression's first character.
     pub(super) pos: Pos,
     /// The expression's ID, which indexes the checker's table of type information.
     pub(super) id: u32,
     pub(super) kind: ExprKind,
+}
+
+impl Clone for Expr {
+    fn clone(&self) -> Self {
+        let chain: Vec<_> = self.operations().collect();
+        let Self { pos, id, kind } = chain.last().map_or(self, |first| first.left);
+        let first = Self {
+            pos: *pos,
+            id: *id,
+            kind: kind.clone(),
+        };
+        chain.iter().rev().fold(first, |left, operation| Self {
+            pos: operation.expr.pos,
+            id: operation.expr.id,
+            kind: ExprKind::Binary(operation.op, Box::new((left, operation.right.clone()))),
+        })
+    }
+}
+
+/// One operation in a chain such as `a + b - c`.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Operation<'a> {
+    pub(super) expr: &'a Expr,
+    pub(super) op: Punct,
+    pub(super) left: &'a Expr,
+    pub(super) right: &'a Expr,
+}
+
+impl Expr {
+    /// Returns the binary operations along the expression's left edge, outermost first. There can be
+    /// thousands, which is too many for recursion in a browser.
+    pub(super) fn operations(&self) -> impl Iterator<Item = Operation<'_>> {
+        std::iter::successors(self.as_operation(), |outer| outer.left.as_operation())
+    }
+
+    fn as_operation(&self) -> Option<Operation<'_>> {
+        let ExprKind::Binary(op, sides) = &self.kind else {
+            return None;
+        };
+        Some(Operation {
+            expr: self,
+            op: *op,
+            left: &sides.0,
+            right: &sides.1,
+        })
+    }
 }
 
 #[derive(Clone, Debug)]

@@ -200,8 +200,17 @@ pub(super) struct Named {
     pub(super) constraint: Option<(Id, String)>,
 }
 
+/// How large a type's definition is.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Extent {
+    /// The levels of types within types, including the definitions of named ones.
+    pub(super) depth: u32,
+    /// The number of types that its name mentions.
+    pub(super) parts: u32,
+}
+
 /// The table of all types in a program.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Types {
     by_id: Vec<Type>,
     /// The canonical (alias-free) ID of each type, indexed by type ID.
@@ -209,6 +218,8 @@ pub(super) struct Types {
     interned: BTreeMap<Type, Id>,
     /// The number of scalar values in one value of each type, indexed by type ID.
     scalar_counts: Vec<u64>,
+    /// Indexed by type ID.
+    extents: Vec<Extent>,
     pub(super) named: Vec<Named>,
     /// The package names by package index, used to qualify type names.
     pub(super) packages: Vec<String>,
@@ -225,6 +236,7 @@ impl Types {
             canonical: Vec::new(),
             interned: BTreeMap::new(),
             scalar_counts: Vec::new(),
+            extents: Vec::new(),
             named: Vec::new(),
             packages: vec![String::new()],
             error: 0,
@@ -262,6 +274,7 @@ impl Types {
         }
         let id = self.by_id.len() as Id;
         self.scalar_counts.push(self.compute_scalar_count(&ty));
+        self.extents.push(self.compute_extent(&ty));
         self.by_id.push(ty.clone());
         self.canonical.push(id);
         self.interned.insert(ty.clone(), id);
@@ -274,12 +287,40 @@ impl Types {
         id
     }
 
+    fn compute_extent(&self, ty: &Type) -> Extent {
+        let components = match ty {
+            Type::Pointer(of) | Type::Slice(of) | Type::Array(_, of) | Type::Chan(_, of) => {
+                vec![*of]
+            }
+            Type::Map(key, element) => vec![*key, *element],
+            Type::Struct(fields) => fields.iter().map(|field| field.ty).collect(),
+            Type::Func(function) => [&function.parameters[..], &function.results].concat(),
+            Type::Interface(methods) | Type::Constraint(Constraint { methods, .. }) => {
+                methods.iter().map(|method| method.1).collect()
+            }
+            Type::Tuple(ids) => ids.clone(),
+            Type::Basic(_) | Type::Named(_) | Type::Alias(..) => Vec::new(),
+        };
+        let extents = components.into_iter().map(|id| self.extent(id));
+        extents.fold(Extent { depth: 0, parts: 1 }, |all, one| Extent {
+            depth: all.depth.max(one.depth + 1),
+            parts: all.parts.saturating_add(one.parts),
+        })
+    }
+
+    pub(super) fn extent(&self, id: Id) -> Extent {
+        Extent {
+            depth: self.extents[self.underlying_id(id) as usize].depth,
+            parts: self.extents[id as usize].parts,
+        }
+    }
+
     fn compute_scalar_count(&self, ty: &Type) -> u64 {
         match ty {
             Type::Array(length, of) => length.saturating_mul(self.scalar_count(*of)),
             Type::Struct(fields) => {
                 let sizes = fields.iter().map(|field| self.scalar_count(field.ty));
-                sizes.fold(0, u64::saturating_add)
+                sizes.fold(0, u64::saturating_add).max(1)
             }
             _ => 1,
         }

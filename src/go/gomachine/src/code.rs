@@ -217,6 +217,8 @@ pub struct Instruction {
 pub struct Function {
     /// The function name, qualified with its package, such as `main.main`.
     pub name: String,
+    /// The position of its file or fragment in `Code::sources`, counting from 1. It is 0 for the library.
+    pub source: u32,
     pub parameters: u32,
     /// The number of local variable slots, including parameters.
     pub variables: u32,
@@ -276,6 +278,8 @@ pub struct Type {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Code {
+    /// The name of the user's file, or that of each fragment.
+    pub sources: Vec<String>,
     pub functions: Vec<Function>,
     pub types: Vec<Type>,
     pub constants: Vec<Value>,

@@ -59,6 +59,19 @@ pub(super) struct Goroutine {
     pub(super) channel_results: u8,
     /// Whether the channel was closed while the goroutine was blocked sending on it.
     pub(super) send_channel_closed: bool,
+    /// The time at which its latest sleep ends, in nanoseconds since the Unix epoch.
+    pub(super) wakes_at: i64,
+    /// The number of the fragment that it belongs to.
+    pub(super) fragment: u32,
+    pub(super) is_started_by_user: bool,
+    /// Whether it has to unwind its stack, as after `runtime.Goexit`.
+    pub(super) must_exit: bool,
+}
+
+impl Goroutine {
+    pub(super) fn is_sleeping(&self) -> bool {
+        self.wait_reason == Some("sleep")
+    }
 }
 
 /// The maximum depth of a goroutine's call stack.
@@ -254,7 +267,7 @@ impl Machine {
             let all = self.memory.alloc_slice(all);
             self.push(all);
         }
-        self.push(Value::Int(self.current.id.into()));
+        self.push(Value::Int(self.reported_id(self.current.id).into()));
         self.push(Value::text(&trace));
         self.enter_function(self.code.crash, 4)
     }
@@ -274,10 +287,11 @@ impl Machine {
         let format_frame = |(function, step): &(u32, u32)| {
             let function = &self.code.functions[*function as usize];
             let line = super::inspect::source_line_before_instruction(function, *step)?;
-            Some(format!(
-                "{}(...)\n\t{}:{line}\n",
-                function.name, self.args[0]
-            ))
+            let file = self
+                .code
+                .sources
+                .get(function.source.checked_sub(1)? as usize)?;
+            Some(format!("{}(...)\n\t{file}:{line}\n", function.name))
         };
         frames.iter().filter_map(format_frame).collect()
     }

@@ -81,6 +81,14 @@ impl Machine {
         else {
             return false;
         };
+        if !self
+            .current
+            .frames
+            .last()
+            .is_some_and(|frame| self.is_shown(frame))
+        {
+            return false;
+        }
         if !self.breakpoint_lines.is_empty()
             && !self.breakpoint_lines.contains(&self.current_user_line())
         {
@@ -118,7 +126,12 @@ impl Machine {
     /// Returns the current line of the innermost user function. If there is none, returns the user
     /// line that started this goroutine, or 0.
     pub(super) fn current_user_line(&self) -> u32 {
-        let mut frames = self.current.frames.iter().rev();
+        let mut frames = self
+            .current
+            .frames
+            .iter()
+            .rev()
+            .filter(|frame| self.is_shown(frame));
         let line = frames.find_map(|frame| {
             source_line_before_instruction(self.frame_function(frame), frame.next_instruction)
         });
@@ -147,7 +160,7 @@ impl Machine {
 
     /// Captures the state of a goroutine. Returns `None` if it has no user code on its call stack.
     fn snapshot_goroutine(&self, goroutine: &Goroutine) -> Option<GoroutineSnapshot> {
-        let is_user_frame = |frame: &&Frame| !self.frame_function(frame).lines.is_empty();
+        let is_user_frame = |frame: &&Frame| self.is_shown(frame);
         let frames: Vec<&Frame> = goroutine
             .frames
             .iter()
@@ -183,7 +196,13 @@ impl Machine {
         frame.is_some_and(|frame| !self.frame_function(frame).lines.is_empty())
     }
 
-    fn frame_function(&self, frame: &Frame) -> &Function {
+    /// Whether a frame's lines are those of the program or fragment that is running.
+    fn is_shown(&self, frame: &Frame) -> bool {
+        let function = self.frame_function(frame);
+        !function.lines.is_empty() && function.source == self.fragment.max(1)
+    }
+
+    pub(super) fn frame_function(&self, frame: &Frame) -> &Function {
         &self.code.functions[frame.function as usize]
     }
 
@@ -191,9 +210,13 @@ impl Machine {
     /// values.
     fn variables_in_scope(&self, goroutine: &Goroutine, frame: &Frame) -> Vec<VariableSnapshot> {
         let all = self.frame_function(frame).named.iter();
-        let in_scope = all.filter(|variable| {
-            variable.steps.0 <= frame.next_instruction && frame.next_instruction < variable.steps.1
-        });
+        // A caller is still at its call, which may be the last instruction of a block.
+        let is_caller = goroutine
+            .frames
+            .last()
+            .is_some_and(|top| !std::ptr::eq(top, frame));
+        let step = frame.next_instruction.saturating_sub(is_caller.into());
+        let in_scope = all.filter(|variable| (variable.steps.0..variable.steps.1).contains(&step));
         let snapshots = in_scope.filter_map(|variable| {
             let mut value = goroutine.stack.get(frame.base + variable.slot as usize)?;
             if variable.apart {

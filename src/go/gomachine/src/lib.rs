@@ -11,6 +11,7 @@ mod capacity;
 mod channel;
 pub mod code;
 mod composite;
+mod fragment;
 mod goroutine;
 mod inspect;
 mod math;
@@ -27,6 +28,7 @@ pub mod value;
 use std::{collections::VecDeque, sync::Arc};
 
 use code::Code;
+use fragment::{NO_FRAGMENT, RunningFragment};
 use goroutine::Goroutine;
 use memory::Memory;
 use units::Map;
@@ -90,6 +92,8 @@ pub struct ExecutionBatch {
 pub struct Machine {
     code: Arc<Code>,
     memory: Memory,
+    /// The heap slot of each package-level variable.
+    globals: Arc<Vec<u32>>,
     /// The goroutine that is executing. It is taken out of `goroutines` while it runs.
     current: Goroutine,
     goroutines: Map<u32, Arc<Goroutine>>,
@@ -127,20 +131,33 @@ pub struct Machine {
     breakpoint: Option<Breakpoint>,
     /// The source lines at which `breakpoint` may pause. Empty stands for all.
     breakpoint_lines: Vec<u32>,
+    /// The number of the fragment whose goroutines run.
+    fragment: u32,
+    fragments: Map<u32, RunningFragment>,
+    /// The fragment that has opened each stream.
+    stream_owners: Map<u32, u32>,
+    /// The sleeping goroutines whose timers were lost when their fragment ended.
+    orphaned_sleepers: Vec<u32>,
 }
 
 impl Machine {
     /// Creates a machine that is ready to run the program from its start. `clock` is in nanoseconds
     /// since the Unix epoch.
     pub fn new(code: Arc<Code>, args: Vec<String>, clock: i64, seed: u64) -> Self {
-        let mut memory = Memory::default();
-        for zero in &code.globals {
-            memory.alloc_value(code.constants[*zero as usize].clone());
-        }
         let start = code.start;
-        let mut machine = Self {
-            code,
-            memory,
+        let mut machine = Self::without_code(seed);
+        (machine.args, machine.clock) = (args, clock);
+        machine.load(code);
+        machine.spawn(&value::Closure::new(start, Vec::new()), Vec::new());
+        machine
+    }
+
+    /// Creates a machine for [`Self::load_fragment`].
+    pub fn without_code(seed: u64) -> Self {
+        Self {
+            code: Arc::default(),
+            memory: Memory::default(),
+            globals: Arc::default(),
             current: Goroutine::default(),
             goroutines: Map::new(),
             run_queue: VecDeque::new(),
@@ -151,18 +168,33 @@ impl Machine {
             stream_buffers: Map::new(),
             parked: Map::new(),
             batch: ExecutionBatch::default(),
-            clock,
+            clock: 0,
             rng_state: seed,
-            args,
+            args: Vec::new(),
             environment: Vec::new(),
             exit_code: None,
             has_capacity_warning: false,
             batches_without_blocking: 0,
             breakpoint: None,
             breakpoint_lines: Vec::new(),
-        };
-        machine.spawn(&value::Closure::new(start, Vec::new()), Vec::new());
-        machine
+            fragment: NO_FRAGMENT,
+            fragments: Map::new(),
+            stream_owners: Map::new(),
+            orphaned_sleepers: Vec::new(),
+        }
+    }
+
+    /// Replaces the code, and allocates the package-level variables that are new in it.
+    fn load(&mut self, code: Arc<Code>) {
+        let globals = Arc::make_mut(&mut self.globals);
+        for zero in &code.globals[globals.len()..] {
+            globals.push(
+                self.memory
+                    .alloc_value(code.constants[*zero as usize].clone())
+                    .slot,
+            );
+        }
+        self.code = code;
     }
 
     /// Returns the exit code, or `None` if the program is still running.
@@ -177,6 +209,12 @@ impl Machine {
         let goroutine = Goroutine {
             id: self.last_goroutine_id,
             spawn_line: self.current_user_line(),
+            fragment: self.fragment,
+            is_started_by_user: self
+                .current
+                .frames
+                .last()
+                .is_none_or(|frame| self.frame_function(frame).source != 0),
             stack: arguments,
             ..Goroutine::default()
         };
@@ -218,19 +256,24 @@ impl Machine {
     /// the batch is spent.
     pub fn run_batch(&mut self) -> ExecutionBatch {
         let mut budget = INSTRUCTIONS_PER_BATCH;
+        self.begin_fragment_batch();
         while self.exit_code.is_none() {
             if budget == 0 && (self.run_next.is_some() || !self.run_queue.is_empty()) {
                 self.yield_to_host();
                 break;
             }
             let Some(next) = self.run_next.take().or_else(|| self.run_queue.pop_front()) else {
-                self.detect_deadlock();
+                self.on_idle();
                 break;
             };
+            if self.hand_over(next) {
+                continue;
+            }
             let Some(goroutine) = self.goroutines.remove(&next) else {
                 continue;
             };
             self.current = Arc::unwrap_or_clone(goroutine);
+            self.current.fragment = self.fragment;
             let stop = self.run_current_goroutine(&mut budget);
             let mut goroutine = std::mem::take(&mut self.current);
             match stop {
@@ -251,11 +294,10 @@ impl Machine {
                 }
                 Some(StopReason::Exit(code)) => self.exit_code = Some(code),
                 Some(StopReason::Fatal(message)) => self.exit_with_fatal_error(&message),
-                // The program exits when the main goroutine returns.
-                Some(_) if next == 1 => self.exit_code = Some(0),
-                Some(_) => {}
+                Some(_) => self.on_goroutine_finished(next),
             }
         }
+        self.end_fragment_batch();
         std::mem::take(&mut self.batch)
     }
 
@@ -287,9 +329,12 @@ impl Machine {
         if !self.pending_requests.is_empty() {
             return;
         }
-        let mut goroutines = self.goroutines.iter();
-        let first =
-            goroutines.find_map(|(number, goroutine)| Some((*number, goroutine.wait_reason?)));
+        let goroutines = self.goroutines.iter();
+        let mut goroutines =
+            goroutines.filter(|(_, goroutine)| goroutine.fragment == self.fragment);
+        let first = goroutines.find_map(|(number, goroutine)| {
+            Some((self.reported_id(*number), goroutine.wait_reason?))
+        });
         let (number, wait_reason) = first.unwrap_or((1, "select (no cases)"));
         if wait_reason == MAIN_EXITED_WAIT_REASON {
             return self

@@ -11,8 +11,8 @@ use std::sync::Arc;
 use super::{Machine, StopReason, goroutine::Goroutine, value::Value};
 use units::{ClientConn, Micros};
 
-/// A request from a Go program to its host. Every variant except `Print` carries a request or
-/// stream ID, which the host uses for any response.
+/// A request from a Go program to its host. The host uses the request or stream ID for any
+/// response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HostRequest {
     /// Writes bytes to standard error if the flag is `true`, and otherwise to standard output.
@@ -61,6 +61,10 @@ pub enum HostRequest {
     /// A request to receive OS signals as messages on a stream. The fields are the stream ID and a
     /// bit mask of the signals: 1 for SIGINT and 2 for SIGTERM.
     Catch(u32, u32),
+    /// The fragment with this number has work to do.
+    Wake(u32),
+    /// The fragment's statements are done, but a goroutine or stream of it goes on.
+    Background,
 }
 
 macro_rules! natives {
@@ -256,6 +260,7 @@ impl Machine {
             .get_or_insert_default(arguments[0].clone())
             .push_back(waiter);
         if time >= 0 {
+            self.current.wakes_at = self.clock.saturating_add(time);
             let request_id = self.next_request_id();
             self.pending_requests.insert(request_id, waiter);
             let micros = Micros(time.unsigned_abs().div_ceil(1_000));
@@ -372,6 +377,7 @@ impl Machine {
             client: self.decode_client_settings(&arguments[4]),
             line: self.current_user_line(),
         });
+        self.record_open_stream(ask);
         self.push(Value::Int(ask.into()));
         Ok(())
     }
@@ -379,7 +385,8 @@ impl Machine {
     /// Implements `func send(stream, message)`: sends a message on an open stream.
     fn native_stream_send(&mut self, arguments: Vec<Value>) -> Result<(), StopReason> {
         let message = bytes(self, &arguments[1]);
-        self.emit_request(HostRequest::Send(arguments[0].as_int() as u32, message));
+        let stream = arguments[0].as_int() as u32;
+        self.emit_stream_request(stream, HostRequest::Send(stream, message));
         Ok(())
     }
 
@@ -402,7 +409,7 @@ impl Machine {
     /// gets a "context canceled" error.
     fn native_close_stream(&mut self, arguments: Vec<Value>) -> Result<(), StopReason> {
         let stream = arguments[0].as_int() as u32;
-        self.emit_request(HostRequest::Close(stream));
+        self.emit_stream_request(stream, HostRequest::Close(stream));
         self.on_response(stream, Err((1, "context canceled".to_owned())), false);
         self.stream_buffers.remove(&stream);
         Ok(())

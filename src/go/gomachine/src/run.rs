@@ -8,7 +8,7 @@ use super::{
     math,
     memory::{HeapObject, MAX_LIVE_VALUES},
     native::to_interface_value,
-    value::{Closure, Value},
+    value::{Closure, Pointer, Value},
 };
 
 /// The number of instructions after which a goroutine is preempted at its next line of user code.
@@ -28,7 +28,11 @@ impl Machine {
     /// Runs the current goroutine until it stops, and subtracts the executed instructions from
     /// `budget`. Returns `None` if the goroutine was preempted.
     pub(super) fn run_current_goroutine(&mut self, budget: &mut u64) -> Option<StopReason> {
-        if std::mem::take(&mut self.current.send_channel_closed) {
+        if std::mem::take(&mut self.current.must_exit) {
+            if let Some(stop) = self.raise_panics(Err(StopReason::Panic(Value::Nil))) {
+                return Some(stop);
+            }
+        } else if std::mem::take(&mut self.current.send_channel_closed) {
             let error = StopReason::RuntimeError("send on closed channel".to_owned());
             if let Some(stop) = self.raise_panics(Err(error)) {
                 return Some(stop);
@@ -163,7 +167,7 @@ impl Machine {
 
             // Allocation, loads and stores.
             Opcode::New => return self.exec_new(),
-            Opcode::Global => self.push(Value::Pointer(super::value::Pointer::to_slot(a))),
+            Opcode::Global => self.push(Value::Pointer(Pointer::to_slot(self.globals[a as usize]))),
             Opcode::Load => return self.exec_load(),
             Opcode::Store => return self.exec_store(),
             Opcode::Assign => return self.exec_assign(a as usize),
@@ -327,11 +331,11 @@ impl Machine {
         if !self.memory.needs_gc() {
             return Ok(());
         }
-        let globals = self.code.globals.len() as u32;
+        let globals = self.globals.as_slice();
         let (current, goroutines, parked) = (&self.current, &self.goroutines, &self.parked);
         let fits = self.memory.collect_garbage(|visit| {
-            for global in 0..globals {
-                visit(&Value::Pointer(super::value::Pointer::to_slot(global)));
+            for global in globals {
+                visit(&Value::Pointer(Pointer::to_slot(*global)));
             }
             for goroutine in goroutines.values().map(AsRef::as_ref).chain([current]) {
                 goroutine.stack.iter().for_each(&mut *visit);

@@ -5,12 +5,11 @@
 //! behind the `Program` trait, so the web app can load the compiler and virtual machine on demand.
 
 mod files;
+mod fragments;
 mod home;
 mod local;
 mod requests;
 mod samples;
-mod shell_line;
-mod shell_variables;
 mod state;
 mod unsupported;
 
@@ -26,11 +25,16 @@ use ctl::{
     job::{Event, Launch, Signal},
 };
 use etcd::api::StreamResponse;
+use fragments::SharedFragments;
 use requests::StdinState;
 use units::{Micros, StateHash};
 
+pub use fragments::{
+    WAKE_FRAGMENTS, earlier_fragments, is_complete_program, may_have_go_statement, sync_fragments,
+};
 pub use gocompiler::{
-    Highlight, MISSING, complete_member, completions, format_source, highlight, with_generated_main,
+    Fragment, Highlight, MISSING, complete_member, completions, format_source, highlight,
+    is_fragment_note, with_generated_main,
 };
 pub use gomachine::{
     Breakpoint, DebugSnapshot, ExecutionBatch, GoroutineSnapshot, HostRequest, Machine,
@@ -39,8 +43,6 @@ pub use gomachine::{
 pub use home::export_files;
 pub use local::{compile_errors, create_machine, start_in_process};
 pub use samples::{LESSON_PROGRAMS, SAMPLES, built_in_programs, translate_sample_to_chinese};
-pub use shell_line::complete_program;
-pub use shell_variables::GO_VARIABLES_FILE;
 pub use state::{
     Program, ProgramInput, ProgramOutput, ProgramSpec, ProgramStarter, set_program_starter,
 };
@@ -82,6 +84,10 @@ pub struct GoProgram {
     /// The stream ID on which signals are delivered, and the bit mask of the signals that the
     /// program catches.
     catches: (u32, u32),
+    /// Whether this is a fragment whose statements are done, and that runs only for its goroutines.
+    is_in_background: bool,
+    /// Whether another fragment has given this one work since its last batch.
+    is_woken: bool,
 }
 
 /// A record of the last batch of lines that the VM executed in one go. The debugger uses it to
@@ -129,7 +135,7 @@ pub fn require_utf8(bytes: &[u8]) -> Result<&str, &'static str> {
     str::from_utf8(bytes).map_err(|_| "this is not text in UTF-8: save it with the encoding UTF-8")
 }
 
-/// Compiles and starts the program for `go run FILE.go ARGS…`.
+/// Compiles and starts the program or fragment for `go run FILE.go ARGS…`.
 pub fn launch_file(context: &mut JobContext, launch: &Launch) -> Result<GoProgram, Failure> {
     let args = launch.words.iter().skip(2);
     let args: Vec<String> = args
@@ -153,12 +159,15 @@ pub fn launch_file(context: &mut JobContext, launch: &Launch) -> Result<GoProgra
     let text = require_utf8(&text).map_err(|error| fail(format!("{name}: {error}")))?;
     // Go ignores a byte order mark at the start of a file.
     let text = text.trim_start_matches('\u{feff}').to_owned();
-    let spec = ProgramSpec {
+    let mut spec = ProgramSpec {
         name,
         text,
         words: args,
         ..common_program_spec(launch)
     };
+    if !is_complete_program(&spec.text) {
+        continue_fragments(&mut spec, context, &launch.default_endpoint, 0);
+    }
     start_program(context, launch, spec).map_err(fail)
 }
 
@@ -168,26 +177,54 @@ pub fn launch_go_prompt_line(
     launch: &Launch,
     line: &[u8],
 ) -> Result<GoProgram, Failure> {
-    let text = String::from_utf8_lossy(line).into_owned();
-    let mut words = vec![launch.single_default_endpoint().to_owned()];
-    if let Some((_, path)) = launch
-        .environment
-        .iter()
-        .find(|(name, _)| name == GO_VARIABLES_FILE)
-    {
-        let saved = context.files.read(path.as_bytes()).unwrap_or_default();
-        let saved = shell_variables::select_declarations(&String::from_utf8_lossy(&saved), &text);
-        words.extend([path.clone(), saved]);
-    }
-    let spec = ProgramSpec {
-        text,
-        words,
+    let mut spec = ProgramSpec {
+        text: String::from_utf8_lossy(line).into_owned(),
+        words: vec!["go".to_owned()],
         ..common_program_spec(launch)
     };
+    let lease = launch.environment.iter().find(|(name, _)| name == "LEASE");
+    let lease = lease.and_then(|(_, id)| u64::from_str_radix(id, 16).ok());
+    continue_fragments(
+        &mut spec,
+        context,
+        launch.single_default_endpoint(),
+        lease.unwrap_or_default().cast_signed(),
+    );
     start_program(context, launch, spec).map_err(|error| Failure {
         code: COMPILE_ERROR_EXIT_CODE,
         lines: format!("{error}\n"),
     })
+}
+
+/// Makes `spec` the next of the session's fragments. Its predefined client has these `endpoints`.
+fn continue_fragments(spec: &mut ProgramSpec, context: &JobContext, endpoints: &str, lease: i64) {
+    let fragment = Fragment {
+        name: spec.name.clone(),
+        text: spec.text.clone(),
+        arguments: spec.words.clone(),
+        endpoints: endpoints.split(',').map(str::to_owned).collect(),
+        lease,
+    };
+    spec.fragments = Arc::new([earlier_fragments(&context.files), &[fragment]].concat());
+}
+
+/// Compiles and starts a program or fragment.
+fn start_machine(context: &mut JobContext, spec: &ProgramSpec) -> Result<Arc<dyn Program>, String> {
+    let Some(number) = spec.fragment_number() else {
+        return state::start_with_registered_starter(spec);
+    };
+    let mut shared = match SharedFragments::of(&context.files) {
+        Some(shared) => SharedFragments {
+            machine: shared.machine.start_fragment(spec)?,
+            ..shared.clone()
+        },
+        None => SharedFragments::new(state::start_with_registered_starter(spec)?),
+    };
+    shared.sources = spec.fragments.clone();
+    shared.running.push(number);
+    let machine = shared.machine.clone();
+    shared.store(&mut context.files);
+    Ok(machine)
 }
 
 /// The maximum size of a source file. It is far above any handwritten file, and still compiles in a
@@ -223,7 +260,7 @@ fn start_program(
         input_hash.bytes(arg.as_bytes());
     }
     context.endpoints = vec![launch.single_default_endpoint().to_owned()];
-    let state = state::start_with_registered_starter(&spec)?;
+    let state = start_machine(context, &spec)?;
     let mut program = GoProgram {
         spec: Arc::new(spec),
         batch: Arc::new(BatchRecord {
@@ -245,6 +282,8 @@ fn start_program(
         undecodable_calls: BTreeMap::new(),
         input: StdinState::default(),
         catches: (0, 0),
+        is_in_background: false,
+        is_woken: false,
     };
     program.advance(context);
     Ok(program)
@@ -275,7 +314,12 @@ impl GoProgram {
         let is_idle = !self.is_waiting_for_stdin()
             && self.undecodable_calls.is_empty()
             && self.resume_timer.is_none();
-        has_no_requests && is_idle && is_listening
+        self.is_in_background || (has_no_requests && is_idle && is_listening)
+    }
+
+    /// Whether this is a typed line that no longer needs the prompt, although it keeps running.
+    pub fn is_detached(&self) -> bool {
+        self.is_in_background && self.spec.is_shell_line()
     }
 
     pub fn is_waiting_for_stdin(&self) -> bool {
@@ -380,6 +424,9 @@ impl GoProgram {
                     }
                 })
             }
+            Event::Timer {
+                timer: WAKE_FRAGMENTS,
+            } => return self.wake(context),
             Event::Timer { timer } if self.resume_timer == Some(timer) => {
                 self.resume_timer = None;
                 return self.advance(context);
@@ -442,6 +489,23 @@ impl GoProgram {
         }
     }
 
+    /// Resumes a fragment that another one has given work. It takes a timer, which a frozen job does not get.
+    fn wake(&mut self, context: &mut JobContext) {
+        let number = self.spec.fragment_number();
+        let was_woken = SharedFragments::update(&mut context.files, |shared| {
+            shared
+                .woken
+                .extract_if(.., |woken| Some(*woken) == number)
+                .count()
+                > 0
+        });
+        if was_woken == Some(true) {
+            self.is_woken = true;
+            self.resume_timer
+                .get_or_insert_with(|| context.start_timer(Micros(1)));
+        }
+    }
+
     /// Adds an input and its delivery time to the hash that identifies the program's state.
     fn hash_input(&mut self, clock: i64, input: Option<&ProgramInput>) {
         self.input_hash.i64(clock);
@@ -483,22 +547,33 @@ impl GoProgram {
                 return exit_job(context, code, self.spec.is_shell_line());
             }
             let input = self.input_queue.pop_front();
-            if input.is_none() && !self.batch.can_continue {
+            if input.is_none() && !self.batch.can_continue && !self.is_woken {
                 return;
             }
-            self.run_next_batch(context.now, input);
+            self.run_next_batch(context, input);
         }
     }
 
     /// Delivers `input` to the program, if there is one, and runs the VM for the next batch of
     /// lines.
-    fn run_next_batch(&mut self, now: Micros, input: Option<ProgramInput>) {
+    fn run_next_batch(&mut self, context: &mut JobContext, input: Option<ProgramInput>) {
+        let (now, fragment) = (context.now, self.spec.fragment_number());
         let clock = to_nanoseconds(now);
         self.hash_input(clock, input.as_ref());
+        self.is_woken = false;
+        if let (Some(number), Some(shared)) = (fragment, SharedFragments::of(&context.files)) {
+            self.state = shared.machine.select_fragment(number, &shared.stopped);
+        }
         let copy = self.state.copy();
         let initial_state = std::mem::replace(&mut self.state, copy);
         let state = Arc::get_mut(&mut self.state).expect("the new copy is not shared yet");
         let ProgramOutput { stretch, exit } = state.go_on(clock, input.as_ref());
+        if fragment.is_some() {
+            SharedFragments::update(&mut context.files, |shared| {
+                shared.machine = self.state.clone();
+                shared.stopped.clear();
+            });
+        }
         self.scheduled_requests = stretch.wishes.into();
         self.batch = Arc::new(BatchRecord {
             initial_state,

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use prost::Message as _;
 
-use super::{GoProgram, HostRequest, ProgramInput, files};
+use super::{GoProgram, HostRequest, ProgramInput, files, fragments::SharedFragments};
 use ctl::context::JobContext;
 use etcd::api::{LeaseKeepAliveRequest, Request, StreamRequest, WatchCreateRequest};
 use gateway::method_at_path;
@@ -122,6 +122,10 @@ impl GoProgram {
                 self.deliver_stdin();
             }
             HostRequest::Catch(ask, signals) => self.catches = (ask, signals),
+            HostRequest::Wake(fragment) => {
+                SharedFragments::update(&mut context.files, |shared| shared.wake(fragment));
+            }
+            HostRequest::Background => self.is_in_background = true,
         }
     }
 

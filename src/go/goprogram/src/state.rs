@@ -12,6 +12,7 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
+use gocompiler::Fragment;
 use gomachine::{Breakpoint, DebugSnapshot, ExecutionBatch};
 use units::Release;
 
@@ -22,8 +23,7 @@ const COMPILER_UNAVAILABLE_MESSAGE: &str =
 /// The source and settings needed to start a Go program.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ProgramSpec {
-    /// The name of the source file. It is empty for a line typed at the interactive Go prompt; in
-    /// that case, `words[0]` is the etcd endpoint to connect to.
+    /// The name of the source file. It is empty for a line typed at a prompt.
     pub name: String,
     pub text: String,
     /// The command-line arguments, starting with the program name.
@@ -36,6 +36,8 @@ pub struct ProgramSpec {
     pub chance: u64,
     /// The etcd release whose client library the program is compiled against.
     pub release: Release,
+    /// If the source is not a complete program, all fragments of the session up to this one.
+    pub fragments: Arc<Vec<Fragment>>,
 }
 
 impl ProgramSpec {
@@ -43,6 +45,12 @@ impl ProgramSpec {
     /// source file.
     pub const fn is_shell_line(&self) -> bool {
         self.name.is_empty()
+    }
+
+    /// Returns the position among the session's fragments, counting from 1, unless this is a complete
+    /// program.
+    pub fn fragment_number(&self) -> Option<u32> {
+        Some(self.fragments.len() as u32).filter(|number| *number > 0)
     }
 }
 
@@ -73,6 +81,16 @@ pub struct ProgramOutput {
 pub trait Program: Debug + Send + Sync {
     /// Returns an independent copy, which can continue from this state with different inputs.
     fn copy(&self) -> Arc<dyn Program>;
+
+    /// Returns a copy that has compiled and started the last of `spec.fragments`, or else the compile
+    /// errors. This program must have run the others.
+    ///
+    /// # Errors
+    /// Returns the compile errors as `go run` would print them.
+    fn start_fragment(&self, spec: &ProgramSpec) -> Result<Arc<dyn Program>, String>;
+
+    /// Returns a copy that runs the fragment with this number, and has ended the `stopped` ones.
+    fn select_fragment(&self, fragment: u32, stopped: &[u32]) -> Arc<dyn Program>;
 
     /// Resumes the program. Sets its clock (in nanoseconds since the Unix epoch), delivers the
     /// input `heard` if there is one, and runs until the program blocks, exits or uses up its

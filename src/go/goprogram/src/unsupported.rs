@@ -10,6 +10,13 @@ const FEATURE_TRANSLATIONS: &[(&str, &str)] = &[
         "精确预测这个切片的容量",
     ),
     ("complex numbers", "复数"),
+    ("an expression of this length", "这么长的表达式"),
+    (
+        "a chain of declarations of this length",
+        "这么长的声明依赖链",
+    ),
+    ("a type that is nested this deeply", "嵌套这么深的类型"),
+    ("a string constant beyond 1 MiB", "超过 1 MiB 的字符串常量"),
     ("a constant beyond 127 bits", "超过 127 位的常量"),
     (
         "converting a slice to an array pointer",
@@ -17,11 +24,13 @@ const FEATURE_TRANSLATIONS: &[(&str, &str)] = &[
     ),
 ];
 
-/// Translates an error about an unsupported feature into Chinese. Returns `None` for any other
-/// line, so that the Go compiler's own messages stay in English.
+/// Translates an error about an unsupported feature, or a note about a fragment, into Chinese. Returns
+/// `None` for any other line, so that the Go compiler's own messages stay in English.
 #[must_use]
 pub fn translate_unsupported_error(line: &str) -> Option<String> {
-    let (head, rest) = line.split_once(MISSING)?;
+    let Some((head, rest)) = line.split_once(MISSING) else {
+        return gocompiler::translate_fragment_note(line);
+    };
     let (position, feature) = head.rsplit_once(": ").unwrap_or(("", head));
     let feature = feature.trim_end_matches(" is ").trim_end_matches(" are ");
     let feature = match feature.strip_prefix("package ") {
@@ -67,7 +76,7 @@ mod tests {
         {
             let path = if path == "net/" { "net/http" } else { path };
             let program = format!("package main\n\nimport _ {path:?}\n\nfunc main() {{}}\n");
-            let errors = compile_errors(Release::V3_7, "a.go", &program);
+            let errors = compile_errors(Release::V3_7, "a.go", &program, &[]);
             let chinese = translate_unsupported_error(errors.trim()).expect(&errors);
             let prefix = format!(": etcdscope 暂不支持 {path} 包：");
             let (_, advice) = chinese.split_once(&prefix).expect(&chinese);

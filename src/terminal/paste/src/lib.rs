@@ -46,7 +46,7 @@ pub use diagrams::is_diagram;
 pub use interactive_input::clean_program_input;
 pub use logs::is_log_line;
 pub use pieces::defined_names;
-pub use program::{extract_go_program, extract_go_source};
+pub use program::{extract_go_program, extract_go_source, is_go_statement};
 pub use repair::{Repair, RepairKind, repair_command, repair_go, repair_transaction_line};
 pub use words::{find_placeholders, is_usage_synopsis, strip_comment};
 

@@ -330,6 +330,18 @@ impl Job {
             || (!self.context.ended && self.running.is_reading_password())
     }
 
+    /// Returns the Go fragment that the job is running, whether it is typed or from a file.
+    fn go_fragment(&self) -> Option<&GoProgram> {
+        match &self.running {
+            ProgramState::Program(program)
+                if !self.context.ended && program.spec().fragment_number().is_some() =>
+            {
+                Some(program)
+            }
+            _ => None,
+        }
+    }
+
     /// Returns the Go program that the job is running. Returns `None` if the job has ended, runs
     /// another kind of program, or runs a single line typed at the interactive Go prompt.
     pub fn go_program(&self) -> Option<&GoProgram> {

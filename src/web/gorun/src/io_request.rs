@@ -81,6 +81,8 @@ const KIND_SEND: u32 = 6;
 const KIND_FILE: u32 = 7;
 const KIND_READ: u32 = 8;
 const KIND_CATCH: u32 = 9;
+const KIND_WAKE: u32 = 10;
+const KIND_BACKGROUND: u32 = 11;
 
 fn request_without_payload(kind: u32, ask: u32) -> WireIoRequest {
     WireIoRequest {
@@ -158,6 +160,8 @@ impl From<HostRequest> for WireIoRequest {
                 ..request_without_payload(KIND_FILE, ask)
             },
             HostRequest::Read(ask) => request_without_payload(KIND_READ, ask),
+            HostRequest::Wake(fragment) => request_without_payload(KIND_WAKE, fragment),
+            HostRequest::Background => request_without_payload(KIND_BACKGROUND, 0),
             HostRequest::Catch(ask, signals) => Self {
                 number: signals.into(),
                 ..request_without_payload(KIND_CATCH, ask)
@@ -202,6 +206,8 @@ impl From<WireIoRequest> for HostRequest {
             },
             KIND_READ => Self::Read(ask),
             KIND_CATCH => Self::Catch(ask, flat.number as u32),
+            KIND_WAKE => Self::Wake(ask),
+            KIND_BACKGROUND => Self::Background,
             _ => Self::Close(ask),
         }
     }
@@ -251,6 +257,8 @@ mod tests {
             },
             HostRequest::Read(4),
             HostRequest::Catch(5, 3),
+            HostRequest::Wake(2),
+            HostRequest::Background,
         ] {
             assert_eq!(
                 HostRequest::from(WireIoRequest::from(request.clone())),

@@ -8,8 +8,8 @@ use wasm_bindgen::{JsValue, closure::Closure};
 
 use super::{GLOBAL_FUNCTION_NAME, GoRequest, GoResponse, What};
 use goprogram::{
-    Machine, Program, built_in_programs, complete_member, complete_program, completions, highlight,
-    translate_sample_to_chinese,
+    Machine, Program, built_in_programs, complete_member, completions, highlight,
+    translate_sample_to_chinese, with_generated_main,
 };
 
 /// The Go programs that the web app has started, by ID.
@@ -34,7 +34,10 @@ impl ProgramRegistry {
         let program = request.program;
         match request.what() {
             What::Start => Some(
-                match goprogram::create_machine(&request.into_program_spec()) {
+                match goprogram::create_machine(
+                    &request.into_program_spec(),
+                    self.machines.get(&program),
+                ) {
                     Ok(machine) => self.register(machine),
                     Err(error) => GoResponse {
                         why: error,
@@ -46,6 +49,11 @@ impl ProgramRegistry {
                 let copy = self.machines.get(&program)?.clone();
                 Some(self.register(copy))
             }
+            What::SelectFragment => {
+                let mut copy = self.machines.get(&program)?.clone();
+                copy.switch_to_fragment(request.ask, &request.stopped);
+                Some(self.register(copy))
+            }
             What::Forget => self
                 .machines
                 .remove(&program)
@@ -53,7 +61,6 @@ impl ProgramRegistry {
             What::Samples
             | What::Colours
             | What::Mistakes
-            | What::WithMain
             | What::Names
             | What::Members
             | What::Home => handle_editor_request(&request),
@@ -98,10 +105,8 @@ fn handle_editor_request(request: &GoRequest) -> Option<GoResponse> {
             request.release(),
             request.texts.first()?,
             text,
+            &request.fragments,
         )],
-        What::WithMain => complete_program(text, request.texts.first()?)
-            .into_iter()
-            .collect(),
         What::Members => complete_member(
             request.release(),
             text,
@@ -126,11 +131,13 @@ fn handle_editor_request(request: &GoRequest) -> Option<GoResponse> {
     };
     let bytes = match request.what() {
         What::Home => {
-            let (note, texts) = request.texts.split_first()?;
-            let members = texts.split_last().map_or(&[][..], |texts| texts.1);
+            let [note, main_comment, members @ .., _] = request.texts.as_slice() else {
+                return None;
+            };
+            let program = with_generated_main(text, main_comment);
             write_zip(&goprogram::export_files(
                 request.release(),
-                text,
+                program.as_deref().unwrap_or(text),
                 members,
                 note,
             ))

@@ -5,8 +5,8 @@ use prost::Message;
 
 use super::io_request::WireIoRequest;
 use goprogram::{
-    Breakpoint, DebugSnapshot, ExecutionBatch, GoroutineSnapshot, HostRequest, ProgramInput,
-    ProgramOutput, ProgramSpec, VariableSnapshot,
+    Breakpoint, DebugSnapshot, ExecutionBatch, Fragment, GoroutineSnapshot, HostRequest,
+    ProgramInput, ProgramOutput, ProgramSpec, VariableSnapshot,
 };
 use units::Release;
 
@@ -14,7 +14,8 @@ use units::Release;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
 pub enum What {
-    /// Compiles and starts a program. The response has its ID, or the compile error.
+    /// Compiles and starts a program. The response has its ID, or the compile error. A fragment continues
+    /// in a copy of `program`.
     Start = 0,
     /// Clones a running program. The response has the clone's ID.
     Copy = 1,
@@ -32,15 +33,14 @@ pub enum What {
     Samples = 7,
     /// Highlights source code. The response has the end offset and color of each token span.
     Colours = 8,
-    /// Returns the compile errors of a program, given its file name and source.
+    /// Returns the compile errors of a program, given its file name, its source and the earlier fragments.
     Mistakes = 9,
-    /// Adds a `main` function to a source that lacks one. `texts` holds the comment to put above
-    /// it, then the source.
-    WithMain = 10,
+    /// Clones a program, and selects the fragment `ask` in the clone, whose ID the response has.
+    SelectFragment = 10,
     /// Lists the completions of a Go name, each with its declaration.
     Names = 11,
     /// Exports a program as a zip file that runs against a real etcd. `texts` holds a note for the
-    /// user, the simulated members' endpoints, and finally the source.
+    /// user, the comment for a generated `main`, the simulated members' endpoints, and finally the source.
     Home = 12,
     /// Lists the members that can follow a dot, each with its type. `number` is the offset after the dot.
     Members = 13,
@@ -91,6 +91,11 @@ pub struct GoRequest {
     /// The source lines at which `sight` may pause. Empty stands for all.
     #[prost(uint32, repeated, tag = "12")]
     pub source_lines: Vec<u32>,
+    #[prost(message, repeated, tag = "13")]
+    pub fragments: Vec<Fragment>,
+    /// The numbers of the fragments whose jobs were killed.
+    #[prost(uint32, repeated, tag = "14")]
+    pub stopped: Vec<u32>,
 }
 
 /// The Go runner's response to a request from the web app.
@@ -152,6 +157,7 @@ impl GoRequest {
             texts,
             environment: start.environment.clone(),
             release: start.release.name().to_owned(),
+            fragments: start.fragments.to_vec(),
             ..Self::default()
         }
     }
@@ -173,6 +179,7 @@ impl GoRequest {
             environment: self.environment,
             clock: self.clock,
             chance: self.number.cast_unsigned(),
+            fragments: self.fragments.into(),
         }
     }
 
@@ -392,6 +399,11 @@ mod tests {
             clock: -5,
             chance: u64::MAX,
             release: Release::V3_5,
+            fragments: vec![Fragment {
+                lease: 7,
+                ..Fragment::default()
+            }]
+            .into(),
         };
         assert_eq!(GoRequest::start(&start).into_program_spec(), start);
         let answered = |answer| ProgramInput::Answered {

@@ -215,6 +215,47 @@ fn go_statements_call_a_function_from_an_earlier_block() {
 }
 
 #[test]
+fn go_blocks_continue_each_other_and_none_is_left_out() {
+    let blocks = [
+        "conn, err := clientv3.New(clientv3.Config{Endpoints: []string{\"localhost:2379\"}})\ndefer conn.Close()",
+        "store := clientv3.NewKV(conn)",
+        "func Count() {\n\t_, err = store.Put(ctx, \"bus\", \"1\")\n}",
+        "Count()",
+        "go func() {\n\tstore.Put(ctx, \"tram\", \"2\")\n}()",
+    ];
+    let fenced = |code: &str| format!("```go\n{code}\n```\n");
+    let checker = check(&format!(
+        "{}```console\n$ etcdctl get --from-key a\nbus\n1\ntram\n2\n```\n{}{}",
+        blocks.map(fenced).concat(),
+        fenced("for _, stop := range stops {\n}"),
+        fenced("var depot *clientv3.Client\ndepot.Get(ctx, \"bus\")"),
+    ));
+    assert_matches(&checker, 5);
+    assert_eq!(checker.session().cluster().revision, 3);
+    assert!(matches!(
+        checker.skip_reason(6),
+        Some(SkipReason::GoDoesNotCompile(_))
+    ));
+    assert!(matches!(
+        checker.skip_reason(7),
+        Some(SkipReason::GoLacksSetup(_))
+    ));
+}
+
+#[test]
+fn go_block_may_use_helpers_that_later_blocks_declare() {
+    let checker = check(
+        "```go\ntype Depot struct{ kv clientv3.KV }\nfunc Open() { (&Depot{cli}).park() }\n```\n\
+         ```go\nfunc (d *Depot) park() { d.kv.Put(ctx, name(), \"1\") }\n```\n\
+         ```go\nfunc name() string { return \"bus\" }\n```\n```go\nOpen()\n```\n\
+         ```go\nfunc (kv *kv) Put(key string) { kv.remote.Do(key) }\n```\n\
+         ```console\n$ etcdctl get bus\nbus\n1\n```",
+    );
+    assert_matches(&checker, 5);
+    assert_eq!(checker.session().cluster().revision, 2);
+}
+
+#[test]
 fn outline_has_the_rows_and_the_block_of_sample_output() {
     let article = Article::parse(&format!(
         "{GRANT}```sh\netcdctl get a\n```\nIt prints:\n```\na\n1\n```"

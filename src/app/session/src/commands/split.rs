@@ -36,7 +36,7 @@ const CLOSING_TOKENS: [&str; 11] = [
 ];
 
 /// Splits the input of a Go shell into calls. A call continues on the next line while a bracket or
-/// raw string is open, or if the line ends with a dot or a comma.
+/// raw string is open, or if the line ends with a dot, a comma or an operator.
 pub(crate) fn split_go_calls(text: &str) -> Vec<CompleteCommand> {
     let mut calls: Vec<CompleteCommand> = Vec::new();
     let mut is_incomplete = false;
@@ -62,20 +62,28 @@ pub(crate) fn split_go_calls(text: &str) -> Vec<CompleteCommand> {
 /// always treated as complete.
 fn is_incomplete_go_call(text: &str) -> bool {
     let (mut depth, mut quote, mut newlines) = (0i32, None, 0);
-    let mut chars = text.chars();
+    let (mut chars, mut ending) = (text.chars().peekable(), [' '; 2]);
     while let Some(ch) = chars.next() {
+        if quote.is_none() && ch == '/' && chars.peek() == Some(&'/') {
+            while chars.next_if(|ch| *ch != '\n').is_some() {}
+            continue;
+        }
+        if !ch.is_whitespace() {
+            ending = [ending[1], ch];
+        }
         newlines += i32::from(ch == '\n');
         match (quote, ch) {
-            (None, '"' | '`') => quote = Some(ch),
+            (None, '"' | '`' | '\'') => quote = Some(ch),
             (None, '(' | '{' | '[') => depth += 1,
             (None, ')' | '}' | ']') => depth -= 1,
-            (Some('"'), '\\') => drop(chars.next()),
+            (Some('"' | '\''), '\\') => drop(chars.next()),
             // A double-quoted string cannot span lines.
-            (Some('"'), '"' | '\n') | (Some('`'), '`') => quote = None,
+            (Some('"'), '"' | '\n') | (Some('\''), '\'' | '\n') | (Some('`'), '`') => quote = None,
             _ => {}
         }
     }
-    let open = depth > 0 || quote == Some('`') || text.trim_end().ends_with(['.', ',']);
+    let continues = ending != ['+'; 2] && ending != ['.'; 2] && ".,+&|".contains(ending[1]);
+    let open = depth > 0 || quote == Some('`') || continues;
     open && newlines < 1_000
 }
 

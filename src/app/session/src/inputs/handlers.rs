@@ -4,7 +4,6 @@ use crate::terminal::shell::{KUBEADM_SETUP_SHELL, SETUP_SHELL};
 use crate::{
     Input, Refusal, commands,
     scene::{CLOSED_TRANSCRIPTS_MAX, Scene},
-    terminal::shell_kinds::go_variables_file,
     terminal::{shell::QueuedCommand, transcript::Transcript},
     view::{FaultEvent, LineKind, ShellKind, ShellState},
 };
@@ -178,12 +177,6 @@ impl Scene {
         self.cancel_pending_runs(shell_index, code);
         self.finish_command(shell_index, code);
         let shell = self.shells.remove(shell_index);
-        if shell.kind == ShellKind::Go {
-            // The file exists only if the shell had variables.
-            self.files
-                .remove(go_variables_file(&shell.name).as_bytes())
-                .ok();
-        }
         if [SETUP_SHELL, KUBEADM_SETUP_SHELL].contains(&shell.name.as_str()) {
             self.setup_end = Some(self.position());
         }
@@ -195,6 +188,7 @@ impl Scene {
         }
         let (name, transcript) = (shell.name.clone(), shell.transcript.clone());
         self.closed_transcripts.push((name, transcript));
+        self.wake_go_fragments();
     }
 
     /// Applies `faults` to the simulation, and announces the result in every transcript.

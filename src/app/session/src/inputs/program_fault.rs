@@ -132,6 +132,7 @@ impl Scene {
     /// killed or thawed. They are held back until the effects of the current command line have been
     /// applied.
     pub(crate) fn deliver_deferred_events(&mut self) {
+        self.wake_go_fragments();
         for (run, event) in std::mem::take(&mut self.deferred_events) {
             self.record_response(run, &event);
             if let Some(shell_index) = self.shell_index_of_run(run) {

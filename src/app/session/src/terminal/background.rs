@@ -24,8 +24,13 @@ impl Scene {
         mut running: RunningCommand,
         code: i32,
     ) {
-        let (mut keeps_running, mut kills) = (false, Vec::new());
         let script = &mut running.program;
+        let (mut keeps_running, mut kills) = (script.is_detached(), Vec::new());
+        if keeps_running
+            && let Some(memory) = script.current_memory(&self.shells[shell_index].memory)
+        {
+            self.shell_mut(shell_index).memory = memory;
+        }
         if let Some(memory) = script.final_memory().cloned() {
             keeps_running = !script.have_all_processes_exited();
             let (quits, exits) = (script.terminated_early(), script.exits_shell());

@@ -154,6 +154,11 @@ impl Scene {
         let text = commands::strip_prompt(&typed.text);
         let code = match self.shells[shell_index].kind {
             ShellKind::Go => Ok(self.parse_go_shell_line(shell_index, text)),
+            ShellKind::Etcdctl
+                if goprogram::may_have_go_statement(text) && paste::is_go_statement(text) =>
+            {
+                Ok(self.parse_go_line(shell_index, text))
+            }
             ShellKind::Etcdctl => self.parse_and_check_command_line(shell_index, text),
         };
         match code {

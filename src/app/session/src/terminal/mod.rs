@@ -9,6 +9,7 @@ pub(crate) mod elect;
 pub(crate) mod etcd_start;
 pub(crate) mod exec;
 pub(crate) mod go_endpoints;
+mod go_fragments;
 pub(crate) mod hints;
 pub(crate) mod line_budget;
 pub(crate) mod notices;

@@ -8,14 +8,6 @@ use ::shell::{GO_LINE, LEASE, grammar::Code};
 /// The maximum number of shells that can be open at the same time.
 const MAX_OPEN_SHELLS: usize = 64;
 
-/// Returns the path of the file in which a Go shell keeps its variables.
-pub(crate) fn go_variables_file(shell: &str) -> String {
-    format!(
-        "/tmp/.go-variables-{}",
-        shell.replace('%', "%25").replace('/', "%2F")
-    )
-}
-
 pub(super) fn is_go_help_command(text: &str) -> bool {
     matches!(text, "?" | "help" | "help()")
 }
@@ -55,11 +47,14 @@ impl Scene {
             let args: Vec<&str> = text.split_whitespace().collect();
             return Code::from_command(to_argv(&args), Vec::new(), None);
         }
+        self.parse_go_line(shell_index, text)
+    }
+
+    /// Returns the code that runs `text` as the next Go fragment.
+    pub(crate) fn parse_go_line(&self, shell_index: usize, text: &str) -> Code {
         let lease = self.shells[shell_index].memory.get(LEASE);
         let lease = lease.map(|lease| (LEASE.to_owned(), lease.to_owned()));
         let line = vec![GO_LINE.to_vec(), text.as_bytes().to_vec()];
-        let path = go_variables_file(&self.shells[shell_index].name);
-        let file = (goprogram::GO_VARIABLES_FILE.to_owned(), path);
-        Code::from_command(line, lease.into_iter().chain([file]).collect(), None)
+        Code::from_command(line, lease.into_iter().collect(), None)
     }
 }

@@ -9,6 +9,8 @@ mod change;
 #[cfg(test)]
 mod tests;
 
+use std::{any::Any, sync::Arc};
+
 use bytes::Bytes;
 
 use crate::{Arrange, Map, Micros, StateHash, sentences};
@@ -112,6 +114,8 @@ pub struct Files {
     /// The first time passed to `set_clock`, reported as the modification time of the initial
     /// directories.
     start_time: Micros,
+    /// State that programs share in memory, like a shared memory segment. It is part of no hash.
+    pub attachment: Option<Arc<dyn Any + Send + Sync>>,
 }
 
 impl Default for Files {
@@ -133,6 +137,7 @@ impl Default for Files {
             clock: Micros::ZERO,
             is_root: false,
             start_time: Micros::ZERO,
+            attachment: None,
         }
     }
 }

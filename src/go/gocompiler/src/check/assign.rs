@@ -29,7 +29,7 @@ impl Checker {
 
     /// Checks `values` against the types of the assignment targets, and returns the type that each
     /// target gets. A target of `None` takes the type of its value.
-    fn check_assigned_values(
+    pub(super) fn check_assigned_values(
         &mut self,
         expected: &[Option<Id>],
         values: &[Expr],
@@ -186,6 +186,9 @@ impl Checker {
 
     /// Checks an assignment such as `x, y = a, b`.
     pub(super) fn check_assignment(&mut self, left: &[Expr], right: &[Expr]) {
+        if self.fragment.is_some() && self.is_in_user_code() {
+            return self.check_fragment_assignment(left, right);
+        }
         let expected: Vec<Option<Id>> = left
             .iter()
             .map(|expr| self.check_assignment_target(expr))
@@ -246,6 +249,11 @@ impl Checker {
     pub(super) fn check_short_var_declaration(&mut self, pos: Pos, left: &[Expr], right: &[Expr]) {
         let mut new_names: Vec<Option<Name>> = Vec::new();
         let mut expected = Vec::new();
+        // Articles list alternatives one after another, each with `:=`.
+        let redeclares = self.is_at_fragment_level()
+            && left.iter().all(|expr| {
+                matches!(&expr.kind, ExprKind::Name(name) if name == "_" || self.scopes[0].contains_key(name))
+            });
         for expr in left {
             let ExprKind::Name(text) = &expr.kind else {
                 let shown = show::format_expr(expr);
@@ -259,7 +267,7 @@ impl Checker {
                 .scopes
                 .last()
                 .expect("statements are always inside a block");
-            let is_declared = text != "_" && scope.contains_key(text);
+            let is_declared = text != "_" && !redeclares && scope.contains_key(text);
             let name = Name {
                 pos: expr.pos,
                 text: text.clone(),
@@ -272,7 +280,7 @@ impl Checker {
             new_names.push((!is_declared).then_some(name));
         }
         let types = self.check_assigned_values(&expected, right, "assignment", false);
-        if !new_names.iter().flatten().any(|name| name.text != "_") {
+        if !redeclares && !new_names.iter().flatten().any(|name| name.text != "_") {
             self.report_error(pos, "no new variables on left side of :=");
         }
         for ((expr, name), ty) in left.iter().zip(new_names).zip(types) {

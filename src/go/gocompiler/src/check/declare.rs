@@ -1,16 +1,15 @@
 //! Loads packages and resolves their declarations. Each declaration is resolved lazily, on first
 //! use.
 
-use std::{collections::BTreeSet, mem, rc::Rc};
+use std::{collections::BTreeSet, mem, sync::Arc};
 
 use super::{
-    Checker, FileRef, Object, ObjectKind, Package, position_marker, type_expr::embedded_field_name,
+    Checker, FRAGMENT_FUNCTION, FileRef, Object, ObjectKind, Package, limits::MAX_TYPE_DEPTH,
+    position_marker, type_expr::embedded_field_name,
 };
 use crate::{
     parse,
-    syntax::{
-        Block, ConstSpec, Declaration, ExprKind, File, Function, Name, TypeDeclaration, VarSpec,
-    },
+    syntax::{Block, ConstSpec, Declaration, ExprKind, File, Function, TypeDeclaration, VarSpec},
     token::Pos,
     types::{Basic, Field, Id, Method, Type},
 };
@@ -68,7 +67,7 @@ impl Checker {
         self.packages.push(Package {
             path: path.to_owned(),
             source_file_count: files.len(),
-            files: files.into_iter().map(Rc::new).collect(),
+            files: files.into_iter().map(Arc::new).collect(),
             ..Package::default()
         });
         self.grow_expr_infos();
@@ -88,20 +87,28 @@ impl Checker {
         {
             return Some(index);
         }
+        Some(self.load_library_package(path, &(self.library)(path)?))
+    }
+
+    pub(super) fn load_library_package(
+        &mut self,
+        path: &str,
+        sources: &[impl AsRef<str>],
+    ) -> usize {
         let mut files = Vec::new();
-        for text in (self.library)(path)? {
-            let file = parse::parse_without_bodies(&text, self.next_pos, &mut self.next_id);
-            self.sources.insert(self.next_pos, text.as_str().into());
+        for text in sources.iter().map(AsRef::as_ref) {
+            let file = parse::parse_without_bodies(text, self.next_pos, &mut self.next_id);
+            self.sources.insert(self.next_pos, text.into());
             self.next_pos += text.len() as Pos + 1;
             let file = file.unwrap_or_else(|error| panic!("the library's {path}: {error:?}"));
             files.push(file);
         }
-        Some(self.add_package(path, files))
+        self.add_package(path, files)
     }
 
     /// Records a file's imports and creates an unresolved object for each package-level name that
     /// it declares.
-    fn collect_declarations(&mut self, tree: &File) {
+    pub(super) fn collect_declarations(&mut self, tree: &File) {
         let FileRef { package, file } = self.current_file;
         let mut imports = super::Scope::new();
         let is_library = self.packages[package].path != "main";
@@ -141,23 +148,23 @@ impl Checker {
         }
         self.packages[package].imports.push(imports);
         for (nth, declaration) in tree.declarations.iter().enumerate() {
-            let names: Vec<&Name> = match declaration {
-                Declaration::Const(constants) => constants.names.iter().collect(),
-                Declaration::Var(variables) => variables.names.iter().collect(),
-                Declaration::Type(declared) => vec![&declared.name],
-                Declaration::Func(function) if function.receiver.is_some() => vec![],
-                Declaration::Func(function) if function.name.text == "init" => {
-                    let kind = ObjectKind::Function { file, nth };
-                    let init =
-                        self.new_object(("init", function.name.pos), Basic::Invalid.id(), kind);
-                    self.packages[package].inits.push(init);
-                    vec![]
-                }
-                Declaration::Func(function) => vec![&function.name],
-            };
-            for (name, text) in names.into_iter().enumerate() {
+            if let Declaration::Func(Function {
+                receiver: None,
+                name,
+                ..
+            }) = declaration
+                && name.text == "init"
+            {
+                let kind = ObjectKind::Function { file, nth };
+                let init = self.new_object(("init", name.pos), Basic::Invalid.id(), kind);
+                self.packages[package].inits.push(init);
+            }
+            for (name, text) in declaration.names().iter().enumerate() {
                 let kind = ObjectKind::Unresolved { file, nth, name };
                 let object = self.new_object((&text.text, text.pos), Basic::Invalid.id(), kind);
+                if let Declaration::Var(_) = declaration {
+                    self.variables.insert(text.pos, object);
+                }
                 if text.text == "_" {
                     if let Declaration::Var(_) = declaration {
                         self.packages[package].blank_variables.push(object);
@@ -212,7 +219,7 @@ impl Checker {
                     checker.check_type_declaration(object, declaration);
                 }
                 Declaration::Var(variables) => {
-                    checker.check_package_variables(object, variables, (file, nth));
+                    checker.check_package_variables(variables, (file, nth));
                 }
                 Declaration::Func(function) => {
                     let signature = checker.resolve_signature(&function.signature);
@@ -337,7 +344,7 @@ impl Checker {
     /// Whether `ty` is `target` or contains it without indirection, as an array element or struct
     /// field. Nesting deeper than 100 levels also counts as `true`.
     fn contains_by_value(&self, ty: Id, target: Id, depth: u32) -> bool {
-        if ty == target || depth > 100 {
+        if ty == target || depth > 2 * MAX_TYPE_DEPTH {
             return true;
         }
         match self.types.underlying(ty) {
@@ -355,14 +362,18 @@ impl Checker {
     fn collect_methods(&mut self, ty: &str, named_index: usize) -> Vec<Method> {
         let package = self.current_file.package;
         let files = self.packages[package].files.clone();
-        let source_file_count = self.packages[package].source_file_count;
+        let owner = &self.packages[package];
+        let first_file = owner.type_files.get(ty).copied().unwrap_or_default();
+        let source_files = (first_file..owner.source_file_count)
+            .filter(|file| !owner.type_arguments.contains_key(file));
+        let source_files: Vec<usize> = source_files.collect();
         let arguments = self.types.named[named_index]
             .instance_of
             .clone()
             .map(|made| made.1);
         let mut methods: Vec<Method> = Vec::new();
-        for (file, tree) in files.iter().take(source_file_count).enumerate() {
-            for (nth, declaration) in tree.declarations.iter().enumerate() {
+        for file in source_files {
+            for (nth, declaration) in files[file].declarations.iter().enumerate() {
                 let Declaration::Func(Function {
                     receiver: Some(receiver),
                     name,
@@ -408,32 +419,20 @@ impl Checker {
         methods
     }
 
-    fn check_package_variables(
-        &mut self,
-        object: usize,
-        variables: &VarSpec,
-        (file, nth): (usize, usize),
-    ) {
-        let package = self.current_file.package;
-        let names = &self.packages[package].names;
-        // `_` is not in the package scope, but it may be the object that is being resolved.
-        let object_for = |name: &Name| match name.text.as_str() {
-            "_" => Some(object).filter(|object| self.objects[*object].pos == name.pos),
-            text => Some(names.get(text).copied().unwrap_or(object)),
-        };
-        let objects: Vec<Option<usize>> = variables.names.iter().map(object_for).collect();
-        for object in objects.iter().flatten() {
+    fn check_package_variables(&mut self, variables: &VarSpec, declaration: (usize, usize)) {
+        let names = variables.names.iter();
+        let objects: Vec<usize> = names.map(|name| self.variables[&name.pos]).collect();
+        for object in &objects {
             self.objects[*object].kind = ObjectKind::Resolving;
         }
         let types = self.check_var_initializers(variables);
-        for (object, ty) in objects.iter().zip(types) {
-            if let Some(object) = *object {
-                self.objects[object].ty = ty;
-                self.objects[object].kind = ObjectKind::Global;
+        for (object, ty) in objects.into_iter().zip(types) {
+            self.objects[object].ty = ty;
+            self.objects[object].kind = ObjectKind::Global;
+            if !variables.values.is_empty() {
+                let package = &mut self.packages[self.current_file.package];
+                package.initializers.insert(object, declaration);
             }
-        }
-        if !variables.values.is_empty() {
-            self.packages[package].variables.push((file, nth, object));
         }
     }
 
@@ -459,7 +458,7 @@ impl Checker {
         let text = &text[(start - base) as usize..(end - base) as usize];
         let parsed = parse::reparse_declaration((text, start), &mut self.next_id, true);
         let parsed = parsed.unwrap_or_else(|error| panic!("the library's function: {error:?}"));
-        Rc::make_mut(tree).declarations[nth] = parsed;
+        Arc::make_mut(tree).declarations[nth] = parsed;
         self.grow_expr_infos();
     }
 
@@ -492,6 +491,13 @@ impl Checker {
     fn check_function_body(&mut self, function: &Function, body: &Block) {
         self.function_count += 1;
         self.current_function = self.function_count;
+        if let Some(fragment) = self
+            .fragment
+            .as_mut()
+            .filter(|_| function.name.text == FRAGMENT_FUNCTION)
+        {
+            fragment.function = self.current_function;
+        }
         let receiver = function.receiver.as_deref();
         if let Some(receiver) = receiver {
             let (base, _) = receiver_base_type(&receiver.ty);

@@ -20,6 +20,13 @@ impl Checker {
     /// Checks an expression of any kind: it may denote a value, a type, a built-in function, or a
     /// call with any number of results.
     pub(super) fn check_expr(&mut self, expr: &Expr) -> Operand {
+        let operand = self.with_depth_limit(expr.pos, |checker| checker.check_expr_kind(expr));
+        operand
+            .filter(|operand| self.check_type_extent(expr.pos, operand.ty))
+            .unwrap_or_else(Operand::invalid)
+    }
+
+    fn check_expr_kind(&mut self, expr: &Expr) -> Operand {
         let number = |basic: Basic, number| Operand::constant(basic.id(), Constant::Number(number));
         let operand = match &expr.kind {
             ExprKind::Name(name) => return self.check_identifier(expr, name),
@@ -71,7 +78,7 @@ impl Checker {
             ExprKind::Call(call) => return self.check_call(expr, call),
             ExprKind::Star(to) => self.check_deref_or_pointer_type(to),
             ExprKind::Unary(op, base) => self.check_unary(expr, *op, base),
-            ExprKind::Binary(op, sides) => self.check_binary(expr, *op, &sides.0, &sides.1),
+            ExprKind::Binary(..) => self.check_binary(expr),
             _ => {
                 let ty = self.check_type(expr);
                 Operand::new(OperandMode::Type, ty)

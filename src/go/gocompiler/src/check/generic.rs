@@ -4,7 +4,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    rc::Rc,
+    sync::Arc,
 };
 
 use super::{Checker, FileRef, ObjectKind, Operand};
@@ -25,7 +25,7 @@ const MAX_INSTANCES: usize = 5_000;
 const MAX_TYPE_ARGUMENT_NODES: usize = 1_000;
 
 /// The instances created from generic declarations.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Generics {
     /// Each instantiation's index in `Checker::objects`, keyed by its generic declaration and type
     /// arguments.
@@ -191,7 +191,7 @@ impl Checker {
             names.insert(name, object);
         }
         let package = &mut self.packages[package];
-        package.files.push(Rc::new(File {
+        package.files.push(Arc::new(File {
             declarations: vec![declaration],
             ..File::default()
         }));

@@ -8,7 +8,7 @@ use crate::{
 };
 
 /// The labels and `goto` statements of the function that is being checked.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Labels {
     /// The labels declared so far, each with its enclosing blocks.
     declared: Vec<(Name, Vec<usize>)>,

@@ -10,9 +10,11 @@ mod calls;
 mod constraints;
 mod declare;
 mod expression;
+mod fragment;
 mod generic;
 mod infer;
 mod labels;
+mod limits;
 mod literal;
 mod lookup;
 mod operand;
@@ -25,9 +27,10 @@ mod type_expr;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    rc::Rc,
+    sync::Arc,
 };
 
+pub(super) use fragment::{FRAGMENT_FUNCTION, FragmentFile};
 pub(super) use lookup::{FieldStep, Member, MemberKind};
 pub(super) use operand::{Operand, OperandMode};
 pub(super) use scope::{Builtin, Object, ObjectKind};
@@ -39,6 +42,7 @@ use super::{
     token::Pos,
     types::{Basic, Id, Types},
 };
+use fragment::FragmentContext;
 use generic::Generics;
 use labels::Labels;
 use scope::Scope;
@@ -69,20 +73,22 @@ pub(super) enum ExprRole {
 }
 
 /// A Go package and the names that it declares.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Package {
     pub(super) path: String,
-    pub(super) files: Vec<Rc<File>>,
+    pub(super) files: Vec<Arc<File>>,
     names: BTreeMap<String, usize>,
     /// For each file, the objects that its imports bring into scope, by name.
     imports: Vec<BTreeMap<String, usize>>,
-    /// The number of source files. Later entries in `files` are instantiations of generic
+    /// The number of files up to the last source file. The others are instantiations of generic
     /// declarations, parsed again with their type arguments bound.
     source_file_count: usize,
     type_arguments: BTreeMap<usize, BTreeMap<String, usize>>,
-    /// The package-level `var` declarations that have initializers, as (file index, declaration
-    /// index, index into `Checker::objects`).
-    pub(super) variables: Vec<(usize, usize, usize)>,
+    /// The file that last declared each type, if the files are fragments.
+    type_files: BTreeMap<String, usize>,
+    /// The declaration of each package-level variable that has an initial value, as (file index,
+    /// declaration index), by the variable's index in `Checker::objects`.
+    pub(super) initializers: BTreeMap<usize, (usize, usize)>,
     /// The indices into `Checker::objects` of the package-level variables named `_`.
     blank_variables: Vec<usize>,
     inits: Vec<usize>,
@@ -96,6 +102,7 @@ struct FileRef {
 }
 
 /// The type checker's state for a program and the library packages that it imports.
+#[derive(Clone)]
 pub(super) struct Checker {
     pub(super) types: Types,
     pub(super) objects: Vec<Object>,
@@ -108,6 +115,8 @@ pub(super) struct Checker {
     /// The stack of objects whose declarations are being resolved. Each object depends on the next
     /// one. The stack is used to report initialization cycles.
     resolving: Vec<usize>,
+    /// The number of expressions, types and statements that are being checked.
+    depth: usize,
     /// The ID of the function being checked. Each function literal has its own ID.
     current_function: u32,
     function_count: u32,
@@ -133,9 +142,9 @@ pub(super) struct Checker {
     /// Each function parameter's index in `objects`, keyed by (ID of the parameter's type
     /// expression, position of the parameter's name).
     pub(super) parameters: BTreeMap<(u32, Pos), usize>,
-    /// The objects of local variables declared by `var` or by a type switch, keyed by the position
+    /// The objects of variables declared by `var` or by a type switch, keyed by the position
     /// of the name or the case.
-    pub(super) locals: BTreeMap<Pos, usize>,
+    pub(super) variables: BTreeMap<Pos, usize>,
     /// Returns the source files of the library package with a given import path.
     pub(super) library: fn(&str) -> Option<Vec<String>>,
     pub(super) next_id: u32,
@@ -143,8 +152,10 @@ pub(super) struct Checker {
     /// space.
     pub(super) next_pos: Pos,
     /// The text of each loaded source file, keyed by its start position.
-    pub(super) sources: BTreeMap<Pos, Rc<str>>,
+    pub(super) sources: BTreeMap<Pos, Arc<str>>,
     generics: Generics,
+    /// `None` for a complete program.
+    pub(super) fragment: Option<FragmentContext>,
     /// What stands before the dot of [`COMPLETION_PLACEHOLDER`], once that has been checked.
     pub(super) completed: Option<Qualifier>,
 }
@@ -187,6 +198,7 @@ impl Checker {
             current_file: FileRef::default(),
             scopes: Vec::new(),
             resolving: Vec::new(),
+            depth: 0,
             current_function: 0,
             function_count: 0,
             results: Vec::new(),
@@ -202,12 +214,13 @@ impl Checker {
             literal_functions: BTreeMap::new(),
             range_func_helpers: BTreeMap::new(),
             parameters: BTreeMap::new(),
-            locals: BTreeMap::new(),
+            variables: BTreeMap::new(),
             library,
             next_id: 0,
             next_pos: 0,
             sources: BTreeMap::new(),
             generics: Generics::default(),
+            fragment: None,
             completed: None,
         };
         checker.declare_predeclared_names();
@@ -254,9 +267,14 @@ impl Checker {
     /// Checks the user's package in the same order as Go's compiler: types, other declarations,
     /// function bodies and finally unused imports.
     pub(super) fn check_package(&mut self, package: usize) {
+        self.check_files(package, 0);
+        self.report_unused_imports(package);
+    }
+
+    fn check_files(&mut self, package: usize, first_file: usize) {
         let files = self.packages[package].files.clone();
         let mut all = Vec::new();
-        for (file, tree) in files.iter().enumerate() {
+        for (file, tree) in files.iter().enumerate().skip(first_file) {
             let each = tree.declarations.iter().enumerate();
             all.extend(each.map(|(index, declaration)| (file, index, declaration)));
         }
@@ -304,7 +322,6 @@ impl Checker {
             }
         }
         self.check_generic_instance_bodies(package);
-        self.report_unused_imports(package);
     }
 
     fn check_top_level_function(&mut self, function: &Function, (file, index): (usize, usize)) {
@@ -340,11 +357,6 @@ impl Checker {
             .import_package(path)
             .expect("the library has this package");
         self.packages[package].names.keys().cloned().collect()
-    }
-
-    /// Returns the object of a package's `main` function.
-    pub(super) fn main_function(&self, package: usize) -> usize {
-        self.packages[package].names["main"]
     }
 
     pub(super) fn find_package_object(&self, package: usize, name: &str) -> Option<usize> {

@@ -263,44 +263,47 @@ impl Checker {
 
     /// Records the type that an untyped expression receives from its context.
     fn update_expr_type(&mut self, expr: &Expr, operand: &Operand) {
-        let info = &mut self.infos[expr.id as usize];
-        info.ty = operand.ty;
-        info.value.clone_from(&operand.value);
         use crate::syntax::ExprKind;
-        // A non-constant expression passes the type on to its untyped operands.
-        if operand.value.is_none() {
-            match &expr.kind {
-                ExprKind::Paren(inside) => self.update_expr_type(inside, operand),
-                ExprKind::Unary(_, inner) => self.update_untyped_expr_type(inner, operand),
+        let mut next = Some(expr);
+        while let Some(expr) = next {
+            let info = &mut self.infos[expr.id as usize];
+            info.ty = operand.ty;
+            info.value.clone_from(&operand.value);
+            // A non-constant expression passes the type on to its untyped operands.
+            next = match &expr.kind {
+                _ if operand.value.is_some() => None,
+                ExprKind::Paren(inside) => Some(&**inside),
+                ExprKind::Unary(_, inner) => {
+                    Some(&**inner).filter(|inner| self.is_untyped_value(inner))
+                }
                 ExprKind::Binary(Punct::ShiftLeft | Punct::ShiftRight, sides) => {
-                    self.update_shifted_operand_type(&sides.0, operand);
+                    self.update_shifted_constant_type(&sides.0, operand);
+                    Some(&sides.0).filter(|left| self.is_untyped_value(left))
                 }
                 ExprKind::Binary(op, sides) if !op.is_comparison() => {
-                    self.update_untyped_expr_type(&sides.0, operand);
-                    self.update_untyped_expr_type(&sides.1, operand);
+                    if self.is_untyped_value(&sides.1) {
+                        self.update_expr_type(&sides.1, operand);
+                    }
+                    Some(&sides.0).filter(|left| self.is_untyped_value(left))
                 }
-                _ => {}
-            }
+                _ => None,
+            };
         }
     }
 
-    fn update_untyped_expr_type(&mut self, expr: &Expr, operand: &Operand) {
+    /// Whether an expression is untyped, but not constant.
+    fn is_untyped_value(&self, expr: &Expr) -> bool {
         let info = self.info(expr);
-        if self.types.is_untyped(info.ty) && info.value.is_none() {
-            self.update_expr_type(expr, operand);
-        }
+        self.types.is_untyped(info.ty) && info.value.is_none()
     }
 
-    /// Gives the untyped left operand of a non-constant shift, such as `1 << n`, the type of the
-    /// whole expression. Reports an error if the operand is a constant and that type is not an
+    /// Gives the untyped constant in a non-constant shift, such as `1 << n`, the type of the
+    /// whole expression. Reports an error if that type is not an
     /// integer type.
-    fn update_shifted_operand_type(&mut self, expr: &Expr, operand: &Operand) {
+    fn update_shifted_constant_type(&mut self, expr: &Expr, operand: &Operand) {
         let info = self.info(expr);
-        if !self.types.is_untyped(info.ty) {
+        if !self.types.is_untyped(info.ty) || info.value.is_none() {
             return;
-        }
-        if info.value.is_none() {
-            return self.update_expr_type(expr, operand);
         }
         if !self
             .types

@@ -1,31 +1,52 @@
 //! Type checking and constant folding of binary operators.
 
-use super::{Checker, Constant, Operand, OperandMode};
+use std::fmt::Display;
+
+use super::{Checker, Constant, ExprRole, Operand, OperandMode};
 use crate::{
-    MISSING, show,
-    syntax::{Expr, ExprKind},
+    MISSING,
+    syntax::{Expr, ExprKind, Operation},
     token::{Pos, Punct},
     types::{Basic, Id, Type},
 };
 
+/// The maximum length of a string constant. Each declaration in a row can double it.
+const MAX_CONSTANT_BYTES: usize = 1 << 20;
+
 impl Checker {
-    pub(super) fn check_binary(
-        &mut self,
-        expr: &Expr,
-        op: Punct,
-        left: &Expr,
-        right: &Expr,
-    ) -> Operand {
-        let values = (self.check_value(left), self.check_value(right));
-        let shown = show::format_expr(expr);
-        self.check_binary_operands((expr, &shown), op, (left, right), values)
+    /// Checks a chain of binary operations.
+    pub(super) fn check_binary(&mut self, expr: &Expr) -> Operand {
+        let chain: Vec<_> = expr.operations().collect();
+        let mut result = None;
+        for Operation {
+            expr,
+            op,
+            left,
+            right,
+        } in chain.into_iter().rev()
+        {
+            let lhs = result.unwrap_or_else(|| self.check_value(left));
+            let values = (lhs, self.check_value(right));
+            let mut operand = self.check_binary_operands((expr, expr), op, (left, right), values);
+            if let Some(Constant::Text(text)) = &operand.value {
+                // Only the whole string is emitted, and all its prefixes would take quadratic space.
+                self.infos[left.id as usize].value = None;
+                if text.len() > MAX_CONSTANT_BYTES {
+                    let message = format!("a string constant beyond 1 MiB is {MISSING}");
+                    operand = self.report_invalid_operand(expr.pos, message);
+                }
+            }
+            self.record_expr_info(expr, &operand, ExprRole::Value);
+            result = Some(operand);
+        }
+        result.unwrap_or_else(Operand::invalid)
     }
 
     /// Checks a binary operation on two operands that are already checked. `shown` is the
     /// operation's text in error messages.
     pub(super) fn check_binary_operands(
         &mut self,
-        (expr, shown): (&Expr, &str),
+        (expr, shown): (&Expr, &dyn Display),
         op: Punct,
         (left, right): (&Expr, &Expr),
         (lhs, rhs): (Operand, Operand),
@@ -178,7 +199,7 @@ impl Checker {
 
     fn check_comparison(
         &mut self,
-        shown: &str,
+        shown: &dyn Display,
         op: Punct,
         (left, right): (&Expr, &Expr),
         (lhs, rhs): (Operand, Operand),

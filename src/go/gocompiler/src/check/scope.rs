@@ -166,6 +166,9 @@ impl Checker {
         if name.text == "_" {
             return;
         }
+        if self.is_at_fragment_level() {
+            return self.declare_for_later_fragments(object);
+        }
         let scope = self
             .scopes
             .last_mut()
@@ -243,7 +246,7 @@ impl Checker {
                     .and_then(|imports| imports.get(name))
             })
             .or_else(|| self.universe.get(name));
-        let object = *found?;
+        let object = found.copied().or_else(|| self.find_implicit_object(name))?;
         self.resolve_declaration(object);
         Some(object)
     }

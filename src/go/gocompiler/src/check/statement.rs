@@ -47,7 +47,9 @@ impl Checker {
             self.report_error(body.end, "missing return");
         }
         self.report_label_errors_and_restore_outer(outer_labels);
-        self.report_unused_variables(first_object);
+        if self.fragment.is_none() {
+            self.report_unused_variables(first_object);
+        }
     }
 
     fn declare_parameter(&mut self, field: &Field, ty: Id) {
@@ -104,6 +106,12 @@ impl Checker {
     }
 
     pub(super) fn check_statement(&mut self, statement: &Statement) {
+        self.with_depth_limit(statement.pos, |checker| {
+            checker.check_statement_kind(statement)
+        });
+    }
+
+    fn check_statement_kind(&mut self, statement: &Statement) {
         match &statement.kind {
             StatementKind::Empty => {}
             StatementKind::Expr(value) => self.check_expression_statement(value),
@@ -206,7 +214,7 @@ impl Checker {
                 let types = self.check_var_initializers(variables);
                 for (name, ty) in variables.names.iter().zip(types) {
                     let object = self.declare_local_variable(name, ty);
-                    self.locals.insert(name.pos, object);
+                    self.variables.insert(name.pos, object);
                 }
             }
             Declaration::Const(constants) => {

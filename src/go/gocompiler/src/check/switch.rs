@@ -151,7 +151,7 @@ impl Checker {
                 checker.with_block_scope(case.pos, |checker| {
                     let object = switch.name.as_ref().map(|name| {
                         let object = checker.declare_local_variable(name, ty);
-                        checker.locals.insert(case.pos, object);
+                        checker.variables.insert(case.pos, object);
                         object
                     });
                     checker.check_statements(&case.body.statements);

@@ -84,7 +84,7 @@ impl Checker {
                 }
                 self.check_names_defined(base)
             }
-            ExprKind::Index(base, ..) | ExprKind::Instance(base, _) => {
+            ExprKind::Index(base, ..) | ExprKind::Instance(base, _) | ExprKind::Star(base) => {
                 self.check_names_defined(base)
             }
             _ => true,
@@ -93,6 +93,14 @@ impl Checker {
 
     /// Resolves an expression to the type that it denotes. Returns `None` if it is not a type.
     pub(super) fn try_resolve_type(&mut self, expr: &Expr) -> Option<Id> {
+        match self.with_depth_limit(expr.pos, |checker| checker.resolve_type_kind(expr)) {
+            Some(None) => None,
+            Some(Some(ty)) if self.check_type_extent(expr.pos, ty) => Some(ty),
+            _ => Some(Basic::Invalid.id()),
+        }
+    }
+
+    fn resolve_type_kind(&mut self, expr: &Expr) -> Option<Id> {
         Some(match &expr.kind {
             ExprKind::Name(name) => {
                 let object = self.lookup_name(name)?;

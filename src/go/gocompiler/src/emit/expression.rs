@@ -3,7 +3,7 @@
 use super::Emitter;
 use crate::{
     check::{ExprRole, MemberKind, ObjectKind},
-    syntax::{Expr, ExprKind},
+    syntax::{Expr, ExprKind, Operation},
     token::Punct,
     types::{Basic, Id, Type},
 };
@@ -84,9 +84,7 @@ impl Emitter {
                 self.emit_op(Opcode::Load, 0, 0);
             }
             ExprKind::Unary(operator_token, base) => self.emit_unary(expr, *operator_token, base),
-            ExprKind::Binary(operator_token, sides) => {
-                self.emit_binary(expr, *operator_token, &sides.0, &sides.1);
-            }
+            ExprKind::Binary(..) => self.emit_binary(expr),
             _ => self.emit_push_value(Value::Nil),
         }
     }
@@ -210,9 +208,28 @@ impl Emitter {
         }
     }
 
-    fn emit_binary(&mut self, expr: &Expr, operator_token: Punct, left: &Expr, right: &Expr) {
+    /// Emits a chain of binary operations, whose start may be constant.
+    fn emit_binary(&mut self, expr: &Expr) {
+        let is_computed =
+            |operation: &Operation<'_>| self.checker.info(operation.expr).value.is_none();
+        let chain: Vec<_> = expr.operations().take_while(is_computed).collect();
+        if let Some(first) = chain.last() {
+            self.emit_expr(first.left);
+        }
+        for operation in chain.into_iter().rev() {
+            self.emit_operation(operation);
+        }
+    }
+
+    /// Emits a binary operation whose left operand is on the stack.
+    fn emit_operation(&mut self, operation: Operation<'_>) {
+        let Operation {
+            expr,
+            op: operator_token,
+            left,
+            right,
+        } = operation;
         if matches!(operator_token, Punct::Both | Punct::Either) {
-            self.emit_expr(left);
             self.emit_op(Opcode::Twice, 0, 0);
             let jump = if operator_token == Punct::Both {
                 Opcode::JumpUnless
@@ -228,7 +245,7 @@ impl Emitter {
         if matches!(operator_token, Punct::Equal | Punct::Unequal) {
             // If one side is an interface, the other must be wrapped too, so that dynamic types are
             // compared.
-            self.emit_expr_as(left, right_type);
+            self.emit_implicit_conversion(left_type, right_type);
             self.emit_expr_as(right, left_type);
             self.emit_op(Opcode::Same, 0, 0);
             if operator_token == Punct::Unequal {
@@ -236,7 +253,6 @@ impl Emitter {
             }
             return;
         }
-        self.emit_expr(left);
         self.emit_expr(right);
         let ty = if operator_token.is_comparison() {
             left_type

@@ -4,6 +4,7 @@
 mod builtins;
 mod calls;
 mod expression;
+mod fragment;
 mod layout;
 mod literal;
 mod loops;
@@ -15,7 +16,8 @@ mod types;
 
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
-    rc::Rc,
+    ops::Range,
+    sync::Arc,
 };
 
 use super::{
@@ -44,8 +46,10 @@ enum FunctionKey {
 }
 
 /// The state of the function that is being compiled.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct FunctionBuilder {
+    /// See [`Function::source`].
+    source: u32,
     instructions: Vec<Instruction>,
     lines: Vec<(u32, u32)>,
     debug_variables: Vec<Variable>,
@@ -63,7 +67,7 @@ struct FunctionBuilder {
 
 /// An enclosing loop, switch or select, with the `break` and `continue` jumps to patch once their
 /// destinations are known.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct BreakTarget {
     label: Option<String>,
     is_loop: bool,
@@ -74,8 +78,17 @@ struct BreakTarget {
     iterator_stop_slot: Option<u32>,
 }
 
+/// A file or fragment that the user wrote.
+#[derive(Clone, Debug)]
+struct UserSource {
+    positions: Range<Pos>,
+    /// The position at which each line starts. It is empty for a typed line, which no editor shows.
+    line_starts: Arc<[Pos]>,
+}
+
+#[derive(Clone)]
 pub(super) struct Emitter {
-    checker: Checker,
+    pub(super) checker: Checker,
     code: Code,
     constants: BTreeMap<Value, u32>,
     types: BTreeMap<Id, u32>,
@@ -89,11 +102,11 @@ pub(super) struct Emitter {
     /// The function objects whose bodies are already type-checked.
     checked_bodies: BTreeSet<usize>,
     body: FunctionBuilder,
-    /// The offset at which each line of the user's file starts.
-    line_starts: Vec<Pos>,
-    /// The length of the user's file in bytes. Larger positions belong to the library or to
-    /// reparsed generic declarations.
-    source_length: Pos,
+    /// In the order of their positions. Other positions belong to the library or to reparsed generic
+    /// declarations.
+    sources: Vec<UserSource>,
+    /// The package-level variables that earlier entry points have initialized.
+    initialized: BTreeSet<usize>,
     /// The label of the statement that is about to be emitted.
     pending_label: Option<String>,
     /// The errors found during code generation, each with its source position.
@@ -102,12 +115,10 @@ pub(super) struct Emitter {
 
 /// The location of a function's declaration: `((syntax tree, declaration index), (package index,
 /// file index))`.
-type DeclaredFunction = ((Rc<File>, usize), (usize, usize));
+type DeclaredFunction = ((Arc<File>, usize), (usize, usize));
 
 impl Emitter {
-    pub(super) fn new(checker: Checker, text: &str) -> Self {
-        let newlines = text.bytes().enumerate().filter(|byte| byte.1 == b'\n');
-        let line_starts = std::iter::once(0).chain(newlines.map(|end| end.0 as Pos + 1));
+    pub(super) fn new(checker: Checker) -> Self {
         Self {
             checker,
             code: Code::default(),
@@ -120,11 +131,37 @@ impl Emitter {
             needs_pointer_types: false,
             checked_bodies: BTreeSet::new(),
             body: FunctionBuilder::default(),
-            line_starts: line_starts.collect(),
-            source_length: text.len() as Pos,
+            sources: Vec::new(),
+            initialized: BTreeSet::new(),
             pending_label: None,
             errors: Vec::new(),
         }
+    }
+
+    /// Marks `positions` as the user's code. `name` is empty for a typed line.
+    pub(super) fn add_source(&mut self, name: &str, text: &str, positions: Range<Pos>) {
+        let line_ends = text.match_indices('\n').map(|(at, _)| at as Pos + 1);
+        let line_starts = std::iter::once(0)
+            .chain(line_ends)
+            .filter(|_| !name.is_empty());
+        self.code.sources.push(name.to_owned());
+        self.sources.push(UserSource {
+            line_starts: line_starts.map(|offset| positions.start + offset).collect(),
+            positions,
+        });
+    }
+
+    /// Returns the index in `sources` of the user's code at `pos`.
+    fn source_at(&self, pos: Pos) -> Option<usize> {
+        let pos = self.checker.original_pos(pos);
+        let index = self
+            .sources
+            .partition_point(|source| source.positions.end <= pos);
+        self.sources
+            .get(index)?
+            .positions
+            .contains(&pos)
+            .then_some(index)
     }
 
     fn emit_op(&mut self, opcode: Opcode, a: u32, b: u32) -> usize {
@@ -191,13 +228,16 @@ impl Emitter {
     fn variable_escapes_to_heap(&self, object: usize) -> bool {
         matches!(
             self.checker.objects[object].kind,
-            ObjectKind::Variable { escapes: true, .. }
+            ObjectKind::Variable { escapes: true, .. } | ObjectKind::Global
         )
     }
 
     /// Allocates a slot for a local variable and initializes it with the value on top of the stack.
     fn declare_variable_from_stack_top(&mut self, object: usize) {
         let slot = self.new_slot();
+        if self.checker.objects[object].kind == ObjectKind::Global {
+            return self.initialize_fragment_variable(object, slot);
+        }
         self.bind_slot(object, slot);
         // Hide the variable from the debugger until it is initialized.
         if let Some(variable) = self
@@ -216,11 +256,11 @@ impl Emitter {
     fn bind_slot(&mut self, object: usize, slot: u32) {
         self.body.slots.insert(object, slot);
         let entry = &self.checker.objects[object];
-        if self.checker.original_pos(entry.pos) < self.source_length
+        if let Some(line) = self.line_of(entry.pos)
             && entry.name != "_"
             && !entry.name.is_empty()
         {
-            let (name, ty, line) = (entry.name.clone(), entry.ty, self.line_of(entry.pos));
+            let (name, ty) = (entry.name.clone(), entry.ty);
             let (escapes, steps) = (
                 self.variable_escapes_to_heap(object),
                 (self.next_address(), u32::MAX),
@@ -245,9 +285,11 @@ impl Emitter {
         }
     }
 
-    fn line_of(&self, pos: Pos) -> u32 {
+    /// Returns the line of `pos` in the user's file. Returns `None` for the library and for a typed line.
+    fn line_of(&self, pos: Pos) -> Option<u32> {
+        let starts = &self.sources[self.source_at(pos)?].line_starts;
         let pos = self.checker.original_pos(pos);
-        self.line_starts.partition_point(|start| *start <= pos) as u32
+        Some(starts.partition_point(|start| *start <= pos) as u32).filter(|line| *line > 0)
     }
 
     /// Emits code that pops a variable's initial value into its slot. An escaping variable is first
@@ -363,7 +405,7 @@ impl Emitter {
             None if !function.type_parameters.is_empty() => {
                 format!("{package}.{}[...]", function.name.text)
             }
-            None => format!("{package}.{}", function.name.text),
+            None => format!("{package}.{}", function.name.text.trim_end_matches('·')),
         };
         let fields: Vec<Field> = function
             .receiver
@@ -388,6 +430,9 @@ impl Emitter {
         signature: &Signature,
         block: &Block,
     ) {
+        self.body.source = self
+            .source_at(block.start)
+            .map_or(0, |index| index as u32 + 1);
         for object in captured {
             let slot = self.new_slot();
             self.bind_slot(*object, slot);
@@ -476,14 +521,14 @@ impl Emitter {
             Type::Basic(basic) if basic.is_string() => Value::text(""),
             Type::Array(length, element) => {
                 let zero = self.zero_value(*element);
-                Value::Group(std::sync::Arc::new(vec![zero; *length as usize]))
+                Value::Group(Arc::new(vec![zero; *length as usize]))
             }
             Type::Struct(fields) => {
                 let zeros = fields
                     .iter()
                     .map(|field| self.zero_value(field.ty))
                     .collect();
-                Value::Group(std::sync::Arc::new(zeros))
+                Value::Group(Arc::new(zeros))
             }
             _ => Value::Nil,
         }
@@ -496,6 +541,7 @@ fn finish_function(name: String, parameters: u32, mut body: FunctionBuilder) -> 
     }
     Function {
         name,
+        source: body.source,
         parameters,
         variables: body.slot_count,
         results: body.results,

@@ -19,8 +19,13 @@ impl Emitter {
         self.get_or_queue_function_index(FunctionKey::DeclaredFunction(object))
     }
 
-    /// Compiles the main package and everything that it needs from the library.
-    pub(crate) fn compile_program(mut self, package: usize) -> Result<Code, Vec<(u32, String)>> {
+    /// Compiles the function `main` and everything that it needs. A later call only adds to the code,
+    /// and its entry point initializes only the new variables.
+    pub(crate) fn compile_program(&mut self, main: usize) -> Result<Code, Vec<(u32, String)>> {
+        let (package, first_function) = (
+            self.checker.objects[main].package,
+            self.code.functions.len(),
+        );
         self.code.crash = self.runtime_package_function_index("crash");
         let runtime_error = self.checker.library_object("runtime", "fault");
         let runtime_error = self.checker.objects[runtime_error].ty;
@@ -43,39 +48,45 @@ impl Emitter {
         let start = self.code.functions.len() as u32;
         self.code.functions.push(Function::default());
         self.code.start = start;
-        let main_variables: Vec<usize> = self.checker.packages[package]
-            .variables
-            .iter()
-            .map(|variable| variable.2)
-            .collect();
-        for object in main_variables {
+        let initializers = self.checker.packages[package].initializers.keys();
+        for object in initializers.copied().collect::<Vec<_>>() {
             self.global_index(object);
         }
         // Initializers can pull in more functions, and those can pull in more variables, so repeat
         // until nothing changes.
         loop {
-            let count = (self.code.functions.len(), self.code.names.len());
-            self.code.functions[start as usize] = self.compile_entry_point(package);
+            let count = self.count_items();
+            let (entry_point, initialized) = self.compile_entry_point(package, main);
+            self.code.functions[start as usize] = entry_point;
             self.compile_pending_functions();
             let added_methods = self.fill_method_tables();
             self.compile_pending_functions();
-            if !added_methods && count == (self.code.functions.len(), self.code.names.len()) {
+            if !added_methods && count == self.count_items() {
+                self.initialized = initialized;
                 break;
             }
         }
-        self.register_debug_variable_types();
+        self.register_debug_variable_types(first_function);
         debug_assert_eq!(self.checker.errors, [], "the library has no mistake");
         if self.errors.is_empty() {
-            Ok(self.code)
+            Ok(self.code.clone())
         } else {
-            Err(self.errors)
+            Err(std::mem::take(&mut self.errors))
         }
+    }
+
+    fn count_items(&self) -> [usize; 3] {
+        [
+            self.code.functions.len(),
+            self.code.names.len(),
+            self.globals.len(),
+        ]
     }
 
     /// Converts the type of each debugger-visible variable from the checker's type ID to a run-time
     /// type index. This runs last, because types added only for the debugger need no method tables.
-    fn register_debug_variable_types(&mut self) {
-        for index in 0..self.code.functions.len() {
+    fn register_debug_variable_types(&mut self, first_function: usize) {
+        for index in first_function..self.code.functions.len() {
             let mut debug_variables = std::mem::take(&mut self.code.functions[index].named);
             for debug_variable in &mut debug_variables {
                 debug_variable.ty = self.runtime_type_index(debug_variable.ty);
@@ -85,36 +96,28 @@ impl Emitter {
     }
 
     /// Compiles `runtime.main`, which initializes package-level variables, runs the `init`
-    /// functions and calls the program's `main`.
-    fn compile_entry_point(&mut self, package: usize) -> Function {
+    /// functions and calls `main`. Also returns the variables that are initialized afterward.
+    fn compile_entry_point(&mut self, package: usize, main: usize) -> (Function, BTreeSet<usize>) {
         self.body = super::FunctionBuilder::default();
-        let mut initialized = BTreeSet::new();
-        let mut iterations = 0;
-        // Emitting one initializer can add more globals.
-        loop {
-            let globals: Vec<usize> = self
-                .globals
-                .keys()
-                .copied()
-                .filter(|global| !initialized.contains(global))
-                .collect();
-            let Some(object) = globals.first().copied() else {
-                break;
-            };
-            iterations += 1;
-            self.emit_global_initialization(object, &mut initialized, &mut BTreeSet::new());
-            debug_assert!(iterations < 100_000, "each is done once");
+        let (mut initialized, mut seen) = (self.initialized.clone(), BTreeSet::new());
+        let mut globals: Vec<usize> = self.globals.keys().copied().collect();
+        globals.sort_by_key(|object| self.checker.initialization_rank(*object));
+        for object in globals {
+            self.emit_global_initialization(object, &mut initialized, &mut seen);
         }
         for index in 0..self.checker.packages.len() {
             if index == package || self.checker.packages[index].path != "main" {
                 self.emit_init_calls(index);
             }
         }
-        let main = self.checker.main_function(package);
         let main = self.get_or_queue_function_index(FunctionKey::DeclaredFunction(main));
         self.emit_op(Opcode::CallKnown, main, 0);
         self.emit_op(Opcode::Return, 0, 0);
-        finish_function("runtime.main".to_owned(), 0, std::mem::take(&mut self.body))
+        let body = std::mem::take(&mut self.body);
+        (
+            finish_function("runtime.main".to_owned(), 0, body),
+            initialized,
+        )
     }
 
     fn emit_init_calls(&mut self, package: usize) {
@@ -125,55 +128,51 @@ impl Emitter {
     }
 
     /// Emits the call that initializes a package-level variable, after the calls for the variables
-    /// that it depends on.
+    /// that it depends on. `seen` has the objects whose dependencies were already followed.
     fn emit_global_initialization(
         &mut self,
         object: usize,
         initialized: &mut BTreeSet<usize>,
         seen: &mut BTreeSet<usize>,
     ) {
-        if !seen.insert(object) {
-            return;
+        // Functions can call each other in chains that are too long for recursion.
+        let mut stack = vec![(object, false)];
+        while let Some((object, are_dependencies_done)) = stack.pop() {
+            if are_dependencies_done {
+                self.emit_initializer_call(object, initialized);
+            } else if seen.insert(object) {
+                stack.push((object, true));
+                let dependencies = self.checker.dependencies.get(&object).into_iter().flatten();
+                stack.extend(dependencies.rev().map(|dependency| (*dependency, false)));
+            }
         }
-        let dependencies = self
-            .checker
-            .dependencies
-            .get(&object)
-            .cloned()
-            .unwrap_or_default();
-        for dependency in dependencies {
-            self.emit_global_initialization(dependency, initialized, seen);
-        }
+    }
+
+    fn emit_initializer_call(&mut self, object: usize, initialized: &mut BTreeSet<usize>) {
         if self.checker.objects[object].kind != ObjectKind::Global || !initialized.insert(object) {
             return;
         }
-        let entry = &self.checker.objects[object];
-        let (package, name) = (entry.package, entry.name.clone());
-        let variables = self.checker.packages[package].variables.clone();
-        for (file, nth, first) in variables {
-            let tree = self.checker.packages[package].files[file].clone();
-            let Declaration::Var(variables) = &tree.declarations[nth] else {
-                continue;
-            };
-            let is_named = || {
-                name != "_"
-                    && variables
-                        .names
-                        .iter()
-                        .any(|declared_name| declared_name.text == name)
-            };
-            if first == object || is_named() {
-                let names = variables.names.iter();
-                initialized.insert(first);
-                initialized.extend(
-                    names.filter_map(|name| self.checker.find_package_object(package, &name.text)),
-                );
-                let function =
-                    self.get_or_queue_function_index(FunctionKey::Initializer(package, file, nth));
-                self.emit_op(Opcode::CallKnown, function, 0);
-                return;
-            }
+        let package = self.checker.objects[object].package;
+        let Some((file, nth)) = self.checker.packages[package]
+            .initializers
+            .get(&object)
+            .copied()
+        else {
+            return;
+        };
+        if let Declaration::Var(variables) =
+            &self.checker.packages[package].files[file].declarations[nth]
+        {
+            initialized.extend(
+                variables
+                    .names
+                    .iter()
+                    .map(|name| self.checker.variables[&name.pos]),
+            );
         }
+        let function =
+            self.get_or_queue_function_index(FunctionKey::Initializer(package, file, nth));
+        self.emit_op(Opcode::CallKnown, function, 0);
     }
 
     /// Compiles a function that assigns the initial values of one package-level `var` declaration.
@@ -188,17 +187,17 @@ impl Emitter {
             return Function::default();
         };
         let outer = std::mem::take(&mut self.body);
-        self.emit_global_assignments(package, variables);
+        self.emit_global_assignments(variables);
         self.emit_op(Opcode::Return, 0, 0);
         let body = std::mem::replace(&mut self.body, outer);
         finish_function("runtime.values".to_owned(), 0, body)
     }
 
-    fn emit_global_assignments(&mut self, package: usize, variables: &VarSpec) {
+    fn emit_global_assignments(&mut self, variables: &VarSpec) {
         let objects: Vec<Option<usize>> = variables
             .names
             .iter()
-            .map(|name| self.checker.find_package_object(package, &name.text))
+            .map(|name| (name.text != "_").then(|| self.checker.variables[&name.pos]))
             .collect();
         let one_value_each = variables.values.len() == variables.names.len();
         if !one_value_each {

@@ -37,12 +37,9 @@ impl Emitter {
     /// If `pos` is in the user's file, records its source line for the instructions that follow and
     /// returns `true`. Returns `false` for library code.
     fn record_source_line(&mut self, pos: Pos) -> bool {
-        let is_user_code = self.checker.original_pos(pos) < self.source_length;
-        if is_user_code {
-            let entry = (self.next_address(), self.line_of(pos));
-            self.body.lines.push(entry);
-        }
-        is_user_code
+        let entry = self.line_of(pos).map(|line| (self.next_address(), line));
+        self.body.lines.extend(entry);
+        entry.is_some()
     }
 
     /// Records the source line at `pos` and emits the instruction that marks its start for the
@@ -71,6 +68,7 @@ impl Emitter {
         if !keeps_variables {
             self.end_debug_scope(outer_variable_count);
         }
+        self.show_fragment_variables(statement);
     }
 
     fn emit_statement_body(&mut self, statement: &Statement) {
@@ -157,7 +155,7 @@ impl Emitter {
         };
         let objects: Vec<usize> = names
             .iter()
-            .map(|name| self.checker.locals[&name.pos])
+            .map(|name| self.checker.variables[&name.pos])
             .collect();
         if values.is_empty() {
             for object in objects {

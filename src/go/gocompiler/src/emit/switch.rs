@@ -114,7 +114,7 @@ impl Emitter {
             let Some(object) = switch
                 .name
                 .as_ref()
-                .map(|_| emitter.checker.locals[&case.pos])
+                .map(|_| emitter.checker.variables[&case.pos])
             else {
                 return;
             };

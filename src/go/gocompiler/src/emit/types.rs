@@ -43,7 +43,7 @@ pub(super) fn runtime_type_kind(ty: &Type) -> TypeKind {
 }
 
 /// Strips the signature from a method key, leaving the method's name.
-fn method_name_from_key(method_key_text: &str) -> &str {
+pub(super) fn method_name_from_key(method_key_text: &str) -> &str {
     method_key_text.split('(').next().unwrap_or_default()
 }
 

@@ -23,6 +23,21 @@ pub(crate) fn upgraded_import_path(path: &str) -> Option<&'static str> {
     etcd_path.or((path == OLD_CONTEXT).then_some("context"))
 }
 
+/// Returns the index of `path` among the paths of its package, if that is one of etcd's.
+pub(crate) fn client_version(path: &str) -> Option<usize> {
+    CLIENT_PACKAGES
+        .iter()
+        .find_map(|(paths, _)| paths.iter().position(|known| *known == path))
+}
+
+/// Returns another [`client_version`] of one of etcd's paths. Other paths are returned as they are.
+pub(crate) fn with_client_version(path: &str, version: usize) -> &str {
+    let package = CLIENT_PACKAGES
+        .iter()
+        .find(|(paths, _)| paths.contains(&path));
+    package.map_or(path, |(paths, _)| paths[version])
+}
+
 /// Replaces a program's former import paths with bundled ones.
 ///
 /// etcd 3.3 imports itself as `github.com/coreos/etcd` under every name, so programs mix that path with

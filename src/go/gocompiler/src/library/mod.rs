@@ -6,7 +6,9 @@ mod aliases;
 mod messages;
 mod unsupported;
 
-pub(super) use aliases::{resolve_imports, upgraded_import_path};
+pub(super) use aliases::{
+    client_version, resolve_imports, upgraded_import_path, with_client_version,
+};
 use units::Release;
 pub use unsupported::{PACKAGE_ALTERNATIVES, SUPPORTED_PACKAGES_INTRO};
 pub(super) use unsupported::{exists_in_real_go, missing_package_errors};
@@ -223,12 +225,6 @@ pub(super) fn import_path_for_name(name: &str) -> Option<&'static str> {
             .filter(|path| ends_with_name(path))
             .min_by_key(|path| path.len())
     })
-}
-
-/// Returns the path that a package of etcd has had since 3.5. Other paths are returned as they are.
-pub(super) fn current_import_path(path: &'static str) -> &'static str {
-    let client = CLIENT_PACKAGES.iter().find(|client| client.0[1] == path);
-    client.map_or(path, |client| client.0[0])
 }
 
 /// Returns the import paths of the supported packages outside Go's standard library.

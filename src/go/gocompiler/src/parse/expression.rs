@@ -1,6 +1,6 @@
 //! Parses expressions.
 
-use super::{ParseResult, Parser};
+use super::{NESTING_HEIGHT, ParseResult, Parser};
 use crate::{
     syntax::{Call, Expr, ExprKind},
     token::{Keyword, Pos, Punct, Token},
@@ -35,16 +35,20 @@ impl Parser<'_> {
     }
 
     fn parse_binary(&mut self, min_precedence: u8) -> ParseResult<Expr> {
-        let mut left = self.parse_unary()?;
-        while let Token::Punct(op) = self.token
-            && op.precedence() > min_precedence
-        {
-            self.advance()?;
-            let right = self.parse_binary(op.precedence())?;
-            let operands = Box::new((left, right));
-            left = self.new_expr(operands.0.pos, ExprKind::Binary(op, operands));
-        }
-        Ok(left)
+        self.parse_chain(|parser| {
+            let mut left = parser.parse_unary()?;
+            while let Token::Punct(op) = parser.token
+                && op.precedence() > min_precedence
+            {
+                parser.advance()?;
+                let right =
+                    parser.with_depth_limit(|parser| parser.parse_binary(op.precedence()))?;
+                parser.lengthen_chain(1)?;
+                let operands = Box::new((left, right));
+                left = parser.new_expr(operands.0.pos, ExprKind::Binary(op, operands));
+            }
+            Ok(left)
+        })
     }
 
     fn parse_unary(&mut self) -> ParseResult<Expr> {
@@ -99,7 +103,9 @@ impl Parser<'_> {
                 if !self.at_punct(Punct::OpenBlock) {
                     return Ok(self.new_expr(pos, ExprKind::FuncType(signature)));
                 }
+                let was_outside = std::mem::take(&mut self.is_outside_functions);
                 let body = Box::new(self.parse_inside_brackets(|parser| parser.parse_block(""))?);
+                self.is_outside_functions = was_outside;
                 return Ok(self.new_expr(pos, ExprKind::Function(signature, body)));
             }
             _ => {
@@ -130,8 +136,10 @@ impl Parser<'_> {
     }
 
     fn parse_primary(&mut self) -> ParseResult<Expr> {
-        let operand = self.parse_operand()?;
-        self.parse_postfix(operand)
+        self.parse_chain(|parser| {
+            let operand = parser.parse_operand()?;
+            parser.parse_postfix(operand)
+        })
     }
 
     /// Parses the selectors, type assertions, indexes, calls and composite literal bodies that
@@ -158,6 +166,7 @@ impl Parser<'_> {
                 }
                 _ => return Ok(expr),
             };
+            self.lengthen_chain(NESTING_HEIGHT)?;
             expr = self.new_expr(pos, kind);
         }
     }

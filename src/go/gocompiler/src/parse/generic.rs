@@ -15,6 +15,8 @@ pub(in super::super) fn reparse_declaration(
     is_function: bool,
 ) -> Result<Declaration, CompileError> {
     let mut parser = Parser::new(text, base, next_id);
+    // Whatever only a fragment may contain has already been rejected in a program.
+    parser.is_fragment = true;
     parser.advance()?;
     Ok(if is_function {
         Declaration::Func(parser.parse_function()?)

@@ -3,6 +3,7 @@
 
 mod control;
 mod expression;
+mod fragment;
 mod generic;
 mod statement;
 mod types;
@@ -20,7 +21,16 @@ use super::{
 /// the stack.
 const MAX_NESTING_DEPTH: u32 = 200;
 
+/// The height that one level of nesting adds to the syntax tree. An operator in a chain such as
+/// `a + b + c` adds only 1, because the compiler walks such a chain in a loop.
+const NESTING_HEIGHT: u32 = 10;
+
+/// The maximum height of the syntax tree. A chain makes the tree higher without nesting the parser's
+/// own calls.
+const MAX_HEIGHT: u32 = 2_500;
+
 /// Parses one Go file, or one declaration, into a syntax tree.
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(super) struct Parser<'a> {
     scanner: Scanner<'a>,
     token: Token,
@@ -29,13 +39,19 @@ pub(super) struct Parser<'a> {
     /// name starts a block and not a composite literal.
     in_control_clause: bool,
     depth: u32,
+    /// The height of the highest part of the tree that the current chain has so far.
+    height: u32,
     /// Whether to skip function bodies. The library has many functions, so each body is parsed only
     /// when a program needs it.
     skip_bodies: bool,
+    is_fragment: bool,
+    /// Whether the parser is in a fragment's own statements, and not in a function.
+    is_outside_functions: bool,
     /// The ID of the next expression.
     next_id: &'a mut u32,
 }
 
+pub(super) use fragment::{call_statement, generated_expr, parse_fragment};
 pub(super) use generic::reparse_declaration;
 
 type ParseResult<T> = Result<T, CompileError>;
@@ -67,7 +83,10 @@ impl<'a> Parser<'a> {
             pos: base,
             in_control_clause: false,
             depth: 0,
+            height: 0,
             skip_bodies: false,
+            is_fragment: false,
+            is_outside_functions: false,
             next_id,
         }
     }
@@ -145,10 +164,8 @@ impl<'a> Parser<'a> {
         Ok(Name { pos, text })
     }
 
-    fn new_expr(&mut self, pos: Pos, kind: ExprKind) -> Expr {
-        *self.next_id += 1;
-        let id = *self.next_id - 1;
-        Expr { pos, id, kind }
+    const fn new_expr(&mut self, pos: Pos, kind: ExprKind) -> Expr {
+        generated_expr(kind, pos, self.next_id)
     }
 
     /// Runs `parse` one nesting level deeper, or fails if that would exceed `MAX_NESTING_DEPTH`.
@@ -162,9 +179,31 @@ impl<'a> Parser<'a> {
             ));
         }
         self.depth += 1;
+        self.height = self.height.max(self.depth * NESTING_HEIGHT);
         let result = parse(self);
         self.depth -= 1;
         result
+    }
+
+    /// Runs `parse` on a chain of operators, selectors, indexes or calls.
+    fn parse_chain(
+        &mut self,
+        parse: impl FnOnce(&mut Self) -> ParseResult<Expr>,
+    ) -> ParseResult<Expr> {
+        let outer = std::mem::replace(&mut self.height, self.depth * NESTING_HEIGHT);
+        let result = parse(self);
+        self.height = self.height.max(outer);
+        result
+    }
+
+    /// Records that a new link puts the chain so far deeper into the tree.
+    fn lengthen_chain(&mut self, height: u32) -> ParseResult<()> {
+        self.height += height;
+        if self.height > MAX_HEIGHT {
+            let message = format!("an expression of this length is {}", crate::MISSING);
+            return Err((self.pos, message));
+        }
+        Ok(())
     }
 
     /// Parses a comma-separated list, with an optional trailing comma, through the `close` bracket.

@@ -47,10 +47,15 @@ impl Parser<'_> {
         Ok(parsed)
     }
 
-    fn parse_statement(&mut self) -> ParseResult<Option<Statement>> {
+    pub(super) fn parse_statement(&mut self) -> ParseResult<Option<Statement>> {
         let pos = self.pos;
         let kind = match &self.token {
             Token::Semicolon(_) => StatementKind::Empty,
+            // Articles mark omitted code like this. No semicolon follows at the end of its line.
+            Token::Punct(Punct::Dots) if self.is_fragment => {
+                while self.eat_punct(Punct::Dots)? {}
+                return self.parse_statement();
+            }
             Token::Keyword(keyword) => match self.parse_keyword_statement(*keyword)? {
                 Some(kind) => kind,
                 None => return Ok(None),
@@ -108,6 +113,7 @@ impl Parser<'_> {
                 StatementKind::Goto(self.parse_name()?)
             }
             Keyword::Return => {
+                let pos = self.pos;
                 self.advance()?;
                 let has_no_values =
                     matches!(self.token, Token::Semicolon(_)) || self.at_punct(Punct::CloseBlock);
@@ -116,6 +122,9 @@ impl Parser<'_> {
                 } else {
                     self.parse_expression_list()?
                 };
+                if self.is_outside_functions && !values.is_empty() {
+                    return Ok(Some(self.return_from_fragment(pos, values)));
+                }
                 StatementKind::Return(values)
             }
             Keyword::Func | Keyword::Struct | Keyword::Map | Keyword::Chan | Keyword::Interface => {

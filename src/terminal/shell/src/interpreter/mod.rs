@@ -208,6 +208,9 @@ impl Interpreter {
         self.sim_command_count = self.sim_command_count.next_multiple_of(SIM_EVENT_WEIGHT);
         match event {
             Event::Signal(Signal::Kill) => self.kill_go_program(files),
+            Event::Timer {
+                timer: goprogram::WAKE_FRAGMENTS,
+            } => self.wake_go_fragments(&event, files),
             Event::Signal(signal) => self.deliver_terminal_signal(signal, files),
             event => self.dispatch_event(event, files),
         }
@@ -269,6 +272,17 @@ impl Interpreter {
             }
             process.apply_directory_and_user(files);
             process.send_to_job(event, &mut self.shared, files);
+        }
+    }
+
+    fn wake_go_fragments(&mut self, event: &Event, files: &mut Files) {
+        for process in &mut self.processes {
+            if process
+                .running_job()
+                .is_some_and(|job| job.go_fragment().is_some())
+            {
+                process.send_to_job(event.clone(), &mut self.shared, files);
+            }
         }
     }
 

@@ -144,6 +144,19 @@ impl Interpreter {
         self.foreground_jobs().chain(all).find_map(Job::go_program)
     }
 
+    /// Returns the numbers of the running Go fragments.
+    pub fn go_fragments(&self) -> impl Iterator<Item = u32> {
+        let jobs = self.processes.iter().filter_map(Process::running_job);
+        jobs.filter_map(|job| job.go_fragment()?.spec().fragment_number())
+    }
+
+    /// Whether the command line is typed Go that goes on in the background.
+    pub fn is_detached(&self) -> bool {
+        self.foreground_jobs()
+            .filter_map(Job::go_fragment)
+            .any(GoProgram::is_detached)
+    }
+
     /// Whether the call or stream with this ID belongs to an etcdctl that uses the playground's *all
     /// members*.
     pub fn uses_all_members(&self, request: u32) -> bool {

@@ -9,7 +9,7 @@ use wasm_bindgen_futures::JsFuture;
 
 use crate::{i18n::Language, platform::browser};
 use goprogram::{
-    Breakpoint, DebugSnapshot, Program, ProgramInput, ProgramOutput, ProgramSpec,
+    Breakpoint, DebugSnapshot, Fragment, Program, ProgramInput, ProgramOutput, ProgramSpec,
     set_program_starter, translate_unsupported_error,
 };
 use gorun::{GLOBAL_FUNCTION_NAME, GoRequest, GoResponse, What};
@@ -34,6 +34,19 @@ fn program_request(kind: What, program: u32) -> GoRequest {
 impl Program for RemoteProgram {
     fn copy(&self) -> Arc<dyn Program> {
         let copy = call_runner(&program_request(What::Copy, self.0));
+        Arc::new(Self(copy.unwrap_or_default().program))
+    }
+
+    fn start_fragment(&self, spec: &ProgramSpec) -> Result<Arc<dyn Program>, String> {
+        start_program(spec, self.0).unwrap_or_else(|| Err(String::new()))
+    }
+
+    fn select_fragment(&self, fragment: u32, stopped: &[u32]) -> Arc<dyn Program> {
+        let copy = call_runner(&GoRequest {
+            ask: fragment,
+            stopped: stopped.to_vec(),
+            ..program_request(What::SelectFragment, self.0)
+        });
         Arc::new(Self(copy.unwrap_or_default().program))
     }
 
@@ -78,13 +91,19 @@ impl Drop for RemoteProgram {
 
 /// Makes the simulation start all Go programs in the Go runner.
 pub fn register_runner() {
-    set_program_starter(|start: &ProgramSpec| {
-        let response = call_runner(&GoRequest::start(start))?;
-        if response.program == 0 {
-            return Some(Err(response.why));
-        }
-        Some(Ok(Arc::new(RemoteProgram(response.program))))
-    });
+    set_program_starter(|spec| start_program(spec, 0));
+}
+
+/// `earlier` is the ID of the program that has run the earlier fragments, or 0.
+fn start_program(spec: &ProgramSpec, earlier: u32) -> Option<Result<Arc<dyn Program>, String>> {
+    let response = call_runner(&GoRequest {
+        program: earlier,
+        ..GoRequest::start(spec)
+    })?;
+    if response.program == 0 {
+        return Some(Err(response.why));
+    }
+    Some(Ok(Arc::new(RemoteProgram(response.program))))
 }
 
 fn global_function(name: &str) -> Option<Function> {
@@ -174,8 +193,9 @@ pub fn syntax_highlight_spans(text: &str) -> Vec<(usize, u32)> {
 
 /// Returns a program's compile errors, worded as by Go's compiler, or an empty string. Messages
 /// about features that the simulator lacks are in the app's language.
-pub fn compile_errors(release: Release, name: &str, text: &str) -> String {
+pub fn compile_errors(release: Release, name: &str, text: &str, earlier: &[Fragment]) -> String {
     let response = call_runner_if_loaded(GoRequest {
+        fragments: earlier.to_vec(),
         release: release.name().to_owned(),
         ..text_request(What::Mistakes, &[name, text])
     });
@@ -189,19 +209,16 @@ pub fn compile_errors(release: Release, name: &str, text: &str) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// Returns the source with a `main` function added, or `None` if it already has one or none can be
-/// generated.
-pub fn add_main_if_missing(text: &str) -> Option<String> {
-    let note = ui_language().strings().go_comments.added_main_comment;
-    send_editor_query(What::WithMain, &[note, text]).texts.pop()
-}
-
 /// Returns a zip file for running the program against a real etcd. `members` are the endpoints of
 /// the simulated cluster. The result is empty if the Go runner isn't loaded.
 pub fn export_zip(release: Release, text: &str, members: &[String]) -> Vec<u8> {
-    let note = ui_language().strings().go_comments.endpoint_comment;
+    let comments = &ui_language().strings().go_comments;
     let members = members.iter().map(String::as_str);
-    let texts: Vec<&str> = [note].into_iter().chain(members).chain([text]).collect();
+    let texts: Vec<&str> = [comments.endpoint_comment, comments.added_main_comment]
+        .into_iter()
+        .chain(members)
+        .chain([text])
+        .collect();
     let response = call_runner_if_loaded(GoRequest {
         release: release.name().to_owned(),
         ..text_request(What::Home, &texts)
@@ -219,7 +236,7 @@ pub fn needs_loading() -> bool {
 /// program.
 pub fn needs_loading_for(lines: &str) -> bool {
     let may_run_go = lines.contains("go") && (lines.contains("run") || lines.contains("open-go"));
-    may_run_go && needs_loading()
+    (may_run_go || goprogram::may_have_go_statement(lines)) && needs_loading()
 }
 
 /// Loads the Go runner. A failure is ignored here, and reported when a program is run.

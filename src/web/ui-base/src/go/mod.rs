@@ -3,8 +3,10 @@
 
 mod client;
 
+pub use goprogram::earlier_fragments;
+
 pub use client::{
-    add_main_if_missing, compile_errors, complete_member, completions, export_zip, is_loaded,
-    load_runner, needs_loading, needs_loading_for, register_runner, sample_programs,
-    sample_programs_in, syntax_highlight_spans,
+    compile_errors, complete_member, completions, export_zip, is_loaded, load_runner,
+    needs_loading, needs_loading_for, register_runner, sample_programs, sample_programs_in,
+    syntax_highlight_spans,
 };

@@ -2,7 +2,7 @@
 
 use super::Language;
 use ctl::command_names;
-use goprogram::{MISSING, translate_unsupported_error};
+use goprogram::translate_unsupported_error;
 use programs::Limit;
 use session::{
     commands::{IgnoredFlags, is_translatable_redis_command},
@@ -33,8 +33,11 @@ impl Language {
         if let Some(note) = line.note {
             return Some(self.localize(&note));
         }
-        if self == Self::Zh && line.kind == LineKind::Err && line.text.contains(MISSING) {
-            return translate_unsupported_error(&line.text);
+        if self == Self::Zh
+            && line.kind == LineKind::Err
+            && let Some(translated) = translate_unsupported_error(&line.text)
+        {
+            return Some(translated);
         }
         if self == Self::Zh
             && let Some(translated) = self.localize_plain_line(line)

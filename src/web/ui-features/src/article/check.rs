@@ -48,8 +48,7 @@ pub(super) fn spawn_article_check(
     spawn_local(async move {
         // Yield, so that the article's panel renders first.
         browser::sleep_ms(0).await;
-        let checker =
-            ArticleChecker::new(&text, release).with_go_completer(go::add_main_if_missing);
+        let checker = ArticleChecker::new(&text, release);
         let mut lines = checker
             .article()
             .steps

@@ -6,7 +6,7 @@ use wasm_bindgen_futures::spawn_local;
 
 use ::article::{Article, Mode, Runner};
 use session::view::ShellKind;
-use ui_base::{go, platform::browser};
+use ui_base::platform::browser;
 use ui_host::host::{Host, Session};
 
 /// The interval between checks of whether the commands have finished.
@@ -37,7 +37,7 @@ pub(super) fn run_commands(
     let shell = shell.map_or_else(|| host.read(Session::free_shell_name), |shell| shell.name);
     running.replace(Some(steps.clone()));
     let runner = Runner::new(article, &shell, Mode::Article).with_steps(steps);
-    host.start_runner(runner.with_go_completer(go::add_main_if_missing));
+    host.start_runner(runner);
     host.set_clock(|clock| clock.playing = true);
     let running = running.clone();
     spawn_local(async move {

@@ -141,7 +141,7 @@ pub(super) async fn precompile_programs(lesson: &Lesson, step_count: usize, paus
         if lines.any(|line| line.runs_program(name)) {
             browser::sleep_ms(pause_ms).await;
             // Errors are reported when the program runs.
-            go::compile_errors(config.flags.release, name, text);
+            go::compile_errors(config.flags.release, name, text, &[]);
         }
     }
 }

@@ -97,7 +97,7 @@ impl Host {
     }
 
     /// Saves the edited programs and unsaved examples that `lines` mention to the session's
-    /// filesystem. For `go run`, a snippet is first completed, as the Run button does.
+    /// filesystem.
     pub(super) fn save_mentioned_programs(&self, lines: &str) {
         let edited = self.edited_programs();
         let is_edited = |name: &str| edited.iter().any(|(other, _)| other == name);
@@ -105,11 +105,6 @@ impl Host {
         samples.retain(|(name, _)| !is_edited(name) && self.read_text_file(name).is_none());
         let all = edited.iter().chain(&samples);
         for (name, text) in all.filter(|(name, _)| mentions_file(lines, name)) {
-            let completed = lines
-                .contains("go run")
-                .then(|| go::add_main_if_missing(text))
-                .flatten();
-            let text = completed.as_ref().unwrap_or(text);
             if self.read_text_file(name).as_ref() != Some(text) {
                 let (path, bytes) = (name.clone(), text.clone().into_bytes().into());
                 self.apply(Input::File { path, bytes });

@@ -59,7 +59,7 @@ pub(super) fn callback_to_run_draft(context: &EditorContext<'_>) -> Callback<()>
     })
 }
 
-/// Adds a `main` function to the draft if needed, checks it for compile errors and runs it. If
+/// Checks the draft for compile errors and runs it. If
 /// `start_paused` is set, the program starts paused.
 fn compile_and_run(host: &Host, draft: &Draft, change: &Callback<Draft>, start_paused: bool) {
     let ready = draft.prepare_to_run(host);

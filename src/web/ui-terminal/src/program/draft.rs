@@ -108,14 +108,9 @@ impl Draft {
         samples.any(|(name, text)| *name == *self.name && *text == *self.text)
     }
 
-    /// Returns a copy with a `main` function added if it was missing, and with its compile errors
-    /// filled in.
+    /// Returns a copy with its compile errors filled in.
     pub(super) fn prepare_to_run(&self, host: &Host) -> Self {
-        let with_main = go::add_main_if_missing(&self.text);
-        let text = with_main.map_or_else(|| self.text.clone(), AttrValue::from);
-        let release = host.read(|session| session.world().config().flags.release);
-        let output = go::compile_errors(release, &self.name, &text);
-        let compile_errors = super::snippet::parse_compile_errors(&output);
+        let compile_errors = self.check(host);
         let failed_runs = if compile_errors.is_empty() {
             0
         } else {
@@ -123,21 +118,24 @@ impl Draft {
         };
         Self {
             name: self.name.clone(),
-            text,
+            text: self.text.clone(),
             compile_errors,
             failed_runs,
         }
     }
 
-    /// Returns the errors of the text as it is. Those of a snippet are left for *Run*, which moves its lines.
+    /// Returns the compile errors that running the text now would give.
     fn check(&self, host: &Host) -> Vec<Diagnostic> {
-        let (mut prepared, count) = (self.prepare_to_run(host), self.text.lines().count());
-        let keeps_lines = prepared.text == self.text
-            || self.text.lines().any(|line| line.starts_with("package "));
-        prepared
-            .compile_errors
-            .retain(|error| keeps_lines && error.line as usize <= count + 1);
-        prepared.compile_errors
+        let output = host.read(|session| {
+            let release = session.world().config().flags.release;
+            go::compile_errors(
+                release,
+                &self.name,
+                &self.text,
+                go::earlier_fragments(session.files()),
+            )
+        });
+        super::snippet::parse_compile_errors(&output)
     }
 
     /// Makes this the selected program, and saves its text if that differs from the session's file

@@ -260,8 +260,6 @@ pub(super) fn render_export_link(host: &Host, strings: &'static Strings, draft: 
         let release = host.read(|session| session.world().config().flags.release);
         let members = host.read(Session::cluster).members.into_iter();
         let members: Vec<String> = members.map(|member| member.client).collect();
-        // Add `main` to a snippet, so that the export is the same program that runs here.
-        let text = go::add_main_if_missing(&text).unwrap_or_else(|| text.to_string());
         browser::download_bytes_on_click(&event, &go::export_zip(release, &text, &members));
     });
     html! {

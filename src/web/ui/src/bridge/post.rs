@@ -149,9 +149,7 @@ struct BlockRun<'a> {
 impl BlockRun<'_> {
     async fn run_steps(&mut self, steps: Range<usize>) {
         let (host, article) = (self.host, self.article);
-        let mut runner = Runner::new(article, &self.shell, Mode::Embed)
-            .with_steps(steps.clone())
-            .with_go_completer(go::add_main_if_missing);
+        let mut runner = Runner::new(article, &self.shell, Mode::Embed).with_steps(steps.clone());
         if std::mem::take(&mut self.has_waited) {
             runner = runner.without_first_wait();
         }

@@ -13,8 +13,15 @@ import { stringsOf } from "./strings.js";
 /** Other commands take time only if they fail. */
 const TAKES_TIME = /\b(sleep|keep-alive|go run|sim run)\b/;
 
+/** The notes about a Go fragment that a block shows in the page's language, apart from the output. */
+const GO_NOTE =
+  /^note: this code (has no main function, so it runs as: (.*)|has nothing to call.*|cannot run.*|has only comments.*)\n/m;
+
 /** @param {Report} report */
-export const textOfReport = ({ stdout, stderr }) => stdout + stderr;
+const errorsOfReport = ({ stderr }) => stderr.replace(GO_NOTE, "");
+
+/** @param {Report} report */
+export const textOfReport = (report) => report.stdout + errorsOfReport(report);
 
 export class BlockOutput {
   /** The latest reports of the block's commands. @type {Report[]} */
@@ -136,9 +143,9 @@ export class BlockOutput {
       return [
         repeatsLines && !slept ? echo : "",
         this.withAuthorIds(report.stdout),
-        report.stderr &&
+        errorsOfReport(report) &&
           create("span", {
-            textContent: this.withAuthorIds(report.stderr),
+            textContent: this.withAuthorIds(errorsOfReport(report)),
             className: report.exitCode ? "etcdscope-error" : "",
           }),
         time ? create("i", { textContent: `${time}\n` }) : "",
@@ -156,16 +163,11 @@ export class BlockOutput {
     });
   }
 
-  /** Says what the app did with a block of Go that is not a whole program. @param {string} source */
-  explainGo(source) {
-    const { program = "", isInvalidGo } = this.reports.find(({ program }) => program) ?? {};
-    if (!program || /^func main\(/m.test(source) || this.reports.some(({ line }) => source.includes(line))) return;
-    const body = /^func main\(\) \{\n([^]*?)^\}/m.exec(program)?.[1] ?? "";
-    const calls = body
-      .split("\n")
-      .map((line) => line.trim())
-      .filter(Boolean);
-    if (isInvalidGo) this.addNote(this.strings.excerpt);
-    else if (/^(func|var|const|type) /m.test(source)) this.addNote(this.strings.addedMain(calls.join("; ")), "note");
+  /** Says what the app did with a block of Go that is not a whole program. */
+  explainGo() {
+    const { stderr = "", isInvalidGo } = this.reports.find(({ program }) => program) ?? {};
+    const note = GO_NOTE.exec(stderr);
+    if (note && isInvalidGo) this.addNote(this.strings.excerpt);
+    else if (note) this.addNote(this.strings.addedMain(note[2] ?? ""), "note");
   }
 }

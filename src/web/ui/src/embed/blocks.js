@@ -283,7 +283,7 @@ class Post {
     });
     const { reports = [], skipped = [], problems = [], sampleRows = [], outputBlock = -1, startedBy = -1 } = response;
     result.replaceSamples(toCodeRows(block, sampleRows), reports.length ? elements[outputBlock] : undefined);
-    result.explainGo(blocks[index]?.text ?? "");
+    result.explainGo();
     const failed = reports.find(({ isHidden, exitCode }) => isHidden && exitCode);
     const problem = response.error ?? problems[0] ?? (failed && `${failed.line}: ${failed.stderr}`);
     if (problem) block.fail(`etcdscope: ${problem}`);

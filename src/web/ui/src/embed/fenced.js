@@ -11,9 +11,10 @@ const SHELL_LANGUAGE = /^(|(ba|z)?sh|shell.*|sh-session|console|terminal|(plain)
 /** Some sites label every block as Go, even commands. */
 const COMMAND_IN_GO = /^(\$ |\.\/)?etcdctl /m;
 /** What `go_blocks::is_source` in the article crate accepts, after any comments. */
-const GO_SOURCE = /^(\s*\/\/.*\n)*\s*((package|import|func|var|const|type) |[\w.]+\(|(?!\/\/)\S.* := )/;
+const GO_SOURCE =
+  /^(\s*(\/\/.*|\.\.\.)\n)*\s*((package|import|func|var|const|type|defer|if|for|switch|select) |(go )?[\w.]+\(|(?!\/\/)\S.* :?= )/;
 /** What it accepts without a language, besides declarations with a function. */
-const DISTINCTLY_GO = /^(\s*\/\/.*\n)*\s*[a-z_]([\w.]*\.[A-Z]\w*\(|.* := )/;
+const DISTINCTLY_GO = /^(\s*\/\/.*\n)*\s*[a-z_]([\w.]*\.[A-Z]\w*\(|.* := |.*err = |o func\()/;
 
 /** @param {string} language @param {string} text */
 function looksRunnable(language, text) {

@@ -20,7 +20,7 @@ const ENGLISH = {
   secondsPassed: (/** @type {number} */ count) => `${count} seconds passed while it ran`,
   printedBy: (/** @type {string} */ line) => `Meanwhile, from ${line}`,
   startedBelow: "This program's output and errors appear at its go run, below.",
-  excerpt: "This excerpt doesn't compile by itself. The other blocks still run.",
+  excerpt: "This code can't run, and may be only an illustration. The other blocks still run.",
   addedMain: (/** @type {string} */ calls) =>
     calls ? `This code has no main function, so it ran as: ${calls}` : "This code compiles, but has nothing to call.",
   needsFullPackage: (/** @type {string} */ use) =>
@@ -61,7 +61,7 @@ const CHINESE = {
   secondsPassed: (count) => `运行期间过了 ${count} 秒`,
   printedBy: (line) => `与此同时，${line} 输出`,
   startedBelow: "这个程序的输出和错误显示在下面的 go run 处。",
-  excerpt: "这段节选无法单独编译。其他代码块仍可运行。",
+  excerpt: "这段代码无法运行，可能仅作示意。其他代码块仍可运行。",
   addedMain: (calls) =>
     calls ? `这段代码没有 main 函数，实际运行的是：${calls}` : "这段代码可以编译，但没有可调用的函数。",
   needsFullPackage: (use) =>

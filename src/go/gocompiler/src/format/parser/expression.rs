@@ -24,17 +24,20 @@ impl FormatParser<'_> {
     }
 
     fn parse_binary(&mut self, min_precedence: u8) -> Option<Expr> {
+        let outer_depth = std::mem::take(&mut self.operator_depth);
         let mut left = self.parse_unary()?;
-        for _ in 0..MAX_OPERATOR_CHAIN {
+        while self.operator_depth < MAX_OPERATOR_CHAIN {
             let precedence = match self.current_token() {
                 Token::Punct(op) => op.precedence(),
                 _ => 0,
             };
             if precedence <= min_precedence {
+                self.operator_depth = self.operator_depth.max(outer_depth);
                 return Some(left);
             }
             let op = self.advance();
             let right = self.parse_binary(precedence)?;
+            self.operator_depth += 1;
             left = self.finish_expr(left.first, ExprKind::Binary(Box::new([left, right]), op));
         }
         None

@@ -19,6 +19,8 @@ pub(super) struct FormatParser<'a> {
     /// Whether the parser is in the header of an if, for or switch statement, where a `{` after a
     /// name starts a block and not a composite literal.
     in_control_clause: bool,
+    /// The number of binary operators on the longest path into the current expression.
+    operator_depth: usize,
 }
 
 pub(super) fn parse_file(tokens: &[SourceToken<'_>]) -> Option<File> {
@@ -26,6 +28,7 @@ pub(super) fn parse_file(tokens: &[SourceToken<'_>]) -> Option<File> {
         tokens,
         cursor: 0,
         in_control_clause: false,
+        operator_depth: 0,
     };
     parser.parse_file()
 }

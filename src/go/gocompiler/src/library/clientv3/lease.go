@@ -287,7 +287,17 @@ func tick(began time.Time, every time.Duration, due time.Time) time.Duration {
 
 // run renews leases after a third of their time to live, and gives up those that nobody renewed.
 func (l *lessor) run() {
-	defer close(l.halted)
+	defer func() {
+		if l.ctx.Err() != nil {
+			close(l.halted)
+			return
+		}
+		// The fragment that started this goroutine was stopped, but later ones can still use the client.
+		for id, k := range l.kept {
+			l.end(id, k)
+		}
+		l.began, l.opened, l.stream = time.Time{}, time.Time{}, 0
+	}()
 	heard := make(chan renewal)
 	l.renew(heard)
 	for {

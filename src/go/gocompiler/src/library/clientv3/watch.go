@@ -210,14 +210,17 @@ func (wt *watch) listen(stream int) (needsToken bool) {
 	w, ended := wt.w, make(chan struct{})
 	defer close(ended)
 	go func() {
+		// This also runs if the fragment that started the watch is stopped.
+		defer func() {
+			w.shared[w.streams[stream]].watches--
+			delete(w.streams, stream)
+			hang(stream)
+		}()
 		select {
 		case <-wt.ctx.Done():
 		case <-w.ctx.Done():
 		case <-ended:
 		}
-		w.shared[w.streams[stream]].watches--
-		delete(w.streams, stream)
-		hang(stream)
 	}()
 	for wasAccepted := false; ; wasAccepted = true {
 		message, code, why := hear(stream)
