@@ -8,7 +8,7 @@ use super::{Caller, Power, World};
 use etcd::api::{Request, Response};
 use units::Micros;
 
-/// A lower bound. etcdctl 3.7.4 needs 10 to 20 ms before it sends its first request.
+/// A lower bound. etcdctl 3.7.4 needs at least 10 ms before it sends its first request.
 const STARTUP_TIME: Micros = Micros::from_ms(8);
 
 /// Whether a member answers the request without asking the leader.

@@ -18,6 +18,9 @@ pub(crate) struct KeyState {
     pub(crate) lease: Option<String>,
 }
 
+/// Attaches a key to the lease that the shell has granted last.
+const LEASE_FLAG: &str = " --lease=$LEASE";
+
 /// The etcdctl arguments that list every key.
 const LIST_ALL_KEYS: &str = "get \"\" --prefix --keys-only";
 
@@ -54,7 +57,7 @@ fn translate_single_key(
     let line = match (name, rest) {
         ("set", []) => "put foo bar".to_owned(),
         ("set", [key, value, options @ ..]) => translate_set(key, value, options, lookup)?,
-        ("publish", [key, value]) => format!("put {key} {value}"),
+        ("publish", [key, value]) => format_put(key, value, ""),
         ("getset", [key, value]) => translate_set(key, value, &["get"], lookup)?,
         ("setnx", [key, value]) => translate_set(key, value, &["nx"], lookup)?,
         ("setex", [key, time, value]) => translate_set(key, value, &["ex", time], lookup)?,
@@ -99,6 +102,7 @@ fn translate_set(
                 let time: NonZeroU64 = options.next()?.parse().ok()?;
                 let seconds = time.get().div_ceil(if unit == "px" { 1_000 } else { 1 });
                 grant = format!("lease grant {seconds} && etcdctl ");
+                flags += LEASE_FLAG;
             }
             "nx" if operator.is_none() => operator = Some('='),
             "xx" if operator.is_none() => operator = Some('>'),
@@ -107,15 +111,15 @@ fn translate_set(
             _ => return None,
         }
     }
-    // The lease comes last, where `format_txn` looks for it.
-    if !grant.is_empty() {
-        flags += " --lease=$LEASE";
-    }
     let Some(operator) = operator else {
-        return Some(format!("{grant}put {key} {value}{flags}"));
+        return Some(grant + &format_put(key, value, &flags));
     };
+    // Redis returns the old value even if it writes nothing, which would need a second branch.
+    if flags.contains("--prev-kv") && operator == '=' {
+        return None;
+    }
     let (key, value) = (txn_word(key)?, txn_word(value)?);
-    let put = format!("put {key} {value}{flags}");
+    let put = format_put(&key, &value, &flags);
     Some(grant + &format_txn(Some(format!("create({key}) {operator} \"0\"")), &[put]))
 }
 
@@ -193,9 +197,19 @@ fn literal(arg: &str) -> Option<&str> {
     }
 }
 
+/// Formats a put of quoted arguments. If one starts with a dash, they must follow the flags and `--`.
+fn format_put(key: &str, value: &str, flags: &str) -> String {
+    let has_dash = |arg: &str| arg.trim_start_matches(['"', '\'']).starts_with('-');
+    match has_dash(key) || has_dash(value) {
+        true => format!("put{flags} -- {key} {value}"),
+        false => format!("put {key} {value}{flags}"),
+    }
+}
+
 /// Quotes a typed argument for a line of a transaction.
 fn txn_word(arg: &str) -> Option<String> {
-    literal(arg).map(|text| quote(text.as_bytes()))
+    let text = literal(arg).filter(|text| !text.contains(LEASE_FLAG))?;
+    Some(quote(text.as_bytes()))
 }
 
 /// Returns a one-line `txn` command that runs `requests` if `compare` holds. Only `--lease=$LEASE` is expanded.
@@ -211,7 +225,7 @@ fn format_txn(compare: Option<String>, requests: &[String]) -> String {
         .replace('\\', "\\\\")
         .replace('\'', "\\'")
         .replace('\n', "\\n");
-    let input = input.replace(" --lease=$LEASE\\n", " --lease='$LEASE$'\\n");
+    let input = input.replace(LEASE_FLAG, " --lease='$LEASE$'");
     format!("txn <<< $'{input}\\n'")
 }
 
@@ -220,16 +234,15 @@ fn format_puts(prefix: &str, pairs: &[&str]) -> Option<String> {
     let (pairs @ [_, ..], []) = pairs.as_chunks::<2>() else {
         return None;
     };
-    let put = |[name, value]: &[&str; 2]| {
-        let key = format!("{prefix}{}", literal(name)?);
-        Some(format!(
-            "put {} {}",
-            quote(key.as_bytes()),
-            txn_word(value)?
-        ))
-    };
-    let puts: Option<Vec<String>> = pairs.iter().map(put).collect();
-    Some(format_txn(None, &puts?))
+    let mut puts: Vec<(String, String)> = Vec::new();
+    for [name, value] in pairs {
+        let key = txn_word(&format!("'{prefix}{}'", literal(name)?))?;
+        // etcd rejects a transaction that writes a key twice. In Redis, the last value wins.
+        puts.retain(|(earlier, _)| *earlier != key);
+        puts.push((key, txn_word(value)?));
+    }
+    let puts: Vec<String> = puts.iter().map(|(key, value)| format_put(key, value, "")).collect();
+    Some(format_txn(None, &puts))
 }
 
 /// Returns the flag with which a put keeps the key's expiry. etcd rejects it for a key that does not exist.
@@ -256,7 +269,7 @@ fn format_increment_txn(
         txn_word(key)?,
         value.parse::<i64>().ok()?.checked_add(delta)?,
     );
-    let put = format!("put {key} \"{sum}\"{}", keep_lease_flag(&state));
+    let put = format_put(&key, &format!("\"{sum}\""), keep_lease_flag(&state));
     Some(format_txn(
         Some(format!("value({key}) = \"{value}\"")),
         &[put],

@@ -212,9 +212,9 @@ sentences! {
         "The newest revision is {newest}.",
         "目前最新的 revision 是 {newest}。";
     LimitFirst
-        "Without `--order`, etcd applies the limit before sorting, so these are not the first keys \
-         in sort order.",
-        "不加 `--order` 时，etcd 先按 limit 截取再排序，所以这些并不是排序后最靠前的 key。";
+        "Without `--order`, etcd sorts only the first few keys, so these are not the first of all \
+         keys in sort order.",
+        "不加 `--order` 时，etcd 只对开头的几个 key 排序，所以这些并不是全部 key 排序后最靠前的。";
     Base64
         "Keys and values are base64-encoded in JSON, because they can contain any bytes.",
         "key 和值可以包含任意字节，所以在 JSON 中使用 base64 编码。";
@@ -238,9 +238,9 @@ sentences! {
         "This command takes a member ID, not a name such as `{name}`.",
         "这里要用成员的 ID，不是名字 `{name}`。";
     DeadFirst(name: String)
-        "`{name}` is down but still counts toward quorum. Restart it, or remove it if it is gone for \
-         good, before you add a new member.",
-        "`{name}` 已停止，但仍计入多数派。请先重启它（如果无法恢复，就移除它），再添加新成员。";
+        "`{name}` is down but still counts toward quorum. Before you add a member, restart it and \
+         wait 5 seconds, or remove it if it is gone for good.",
+        "`{name}` 已停止，但仍计入多数派。添加成员前，请重启它并等待 5 秒；如果它无法恢复，就移除它。";
     /// Adding a member that is not running yet caused the cluster to lose its quorum. `needed` is
     /// the quorum size.
     Unstarted(name: String, needed: usize, up: usize)

@@ -140,7 +140,8 @@ fn hint_to_remove_dead_member(invocation: &Invocation<'_>) -> Option<Hint> {
     let can_add = |voters| {
         up >= Quirks::for_release(invocation.scene.release()).healthy_voters_needed_to_add(voters)
     };
-    if can_add(voters) || !can_add(voters - 1) {
+    // A removal needs a quorum too.
+    if can_add(voters) || !can_add(voters - 1) || up <= voters / 2 {
         return None;
     }
     let line = format!("etcdctl member remove {}", node.identity().id);
