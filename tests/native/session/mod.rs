@@ -64,7 +64,6 @@ mod redis;
 mod release_differences;
 mod released_homework;
 mod request_trace;
-mod request_waterfall;
 mod script;
 mod script_limits;
 mod script_round_trip;

@@ -5,7 +5,7 @@ use raft::Role;
 use session::script::parse_config;
 use session::{
     play::narration::{Event, narrate},
-    view::{SpanKind, TraceTarget, WriteStatus},
+    view::WriteStatus,
 };
 use units::NodeId;
 
@@ -216,39 +216,4 @@ fn entry_that_is_said_to_be_safe_is_committed() {
         }
     }
     assert!(safe_writes > 10, "{safe_writes}");
-}
-
-#[test]
-fn member_that_waits_for_a_leader_has_none() {
-    let mut waits = 0;
-    for (seed, run) in random_runs() {
-        for (shell, line) in run.puts.iter().cloned() {
-            let calls = run
-                .session
-                .requests(&TraceTarget::Line { shell, line })
-                .calls;
-            let waterfall = calls
-                .first()
-                .and_then(|call| run.session.waterfall(call.key));
-            let parts = waterfall
-                .map(|waterfall| waterfall.parts)
-                .unwrap_or_default();
-            for part in parts
-                .iter()
-                .filter(|part| part.what == SpanKind::Leaderless)
-            {
-                let member = part.to.expect("only a member can lack a leader");
-                let is_inside = |time: Micros| part.begins < time && time < part.ends;
-                let mut during = run.states.iter().filter(|(time, _)| is_inside(*time));
-                let has_none =
-                    |state: MemberState| state.is_none_or(|state| state.3 == NodeId::NONE);
-                assert!(
-                    during.all(|(_, all)| has_none(all[member])),
-                    "seed {seed}: {part:?}"
-                );
-                waits += 1;
-            }
-        }
-    }
-    assert!(waits > 5, "{waits}");
 }

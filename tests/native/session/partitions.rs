@@ -82,10 +82,11 @@ fn light_loss_delays_requests_but_loses_none() {
         let mut session = new_cluster(settings);
         stdout_of(
             &mut session,
-            "L=$(etcdctl lease grant 600 | cut -d' ' -f2); sim loss 1 2 5%; sim loss 1 3 5%; sim loss 2 3 5%",
+            "sim loss 1 2 5%; sim loss 1 3 5%; sim loss 2 3 5%",
         );
-        let requests = "for i in $(seq 100); do etcdctl put k $i --endpoints=:22379 --command-timeout=2s && \
-             timeout 2 etcdctl lease keep-alive --once $L --endpoints=:22379; done >log 2>&1; true";
+        let requests = "L=$(etcdctl lease grant 600 | cut -d' ' -f2); \
+             for i in $(seq 100); do etcdctl put k $i --endpoints=:22379 --command-timeout=2s && \
+             timeout 2 etcdctl lease keep-alive --once $L --endpoints=:22379; done >log 2>&1";
         submit(&mut session, SHELL, requests);
         advance(&mut session, Micros::from_secs(120));
         stdout_of(&mut session, "grep -c -e OK -e keepalived log")

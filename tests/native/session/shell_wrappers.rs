@@ -169,7 +169,8 @@ fn command_in_a_container_or_on_a_host_uses_that_member() {
     assert!(stdout_of(&mut session, line).ends_with(expected));
     let line = "sim freeze infra3; docker exec etcd3 true 2>&1; true";
     assert!(stdout_of(&mut session, line).contains("etcd3 is paused"));
-    let output = stderr_of(&mut session, &format!("docker exec db {get}"));
+    let report = run(&mut session, &format!("docker exec db {get}"));
+    let output = String::from_utf8_lossy(&report.stderr);
     assert!(
         output.contains("is not the name of a member") && output.contains("infra1"),
         "{output}"

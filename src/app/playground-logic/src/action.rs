@@ -389,7 +389,7 @@ impl List<'_> {
                 self.add_stop(job);
             }
             WatchStatus::Ended if resume_revision.is_some() => {
-                self.add_watch(keys, resume_revision)
+                self.add_watch(keys, resume_revision);
             }
             // With these revisions, no change can fall between the read and the watch.
             _ => {

@@ -32,7 +32,6 @@
 mod acknowledged;
 mod backoff;
 mod client;
-mod client_activity;
 mod client_conn;
 mod client_messages;
 mod clock;
@@ -80,7 +79,6 @@ mod world;
 
 pub use acknowledged::{Acknowledged, RedisServerView, TRACKED_REDIS_KEYS};
 pub use client::{Notice, Owner};
-pub use client_activity::{ClientActivity, ClientActivityKind};
 pub use client_conn::Caller;
 pub use client_messages::{ClientPacket, ClientPayload};
 pub use clock::{Clock, DRIFT_RANGE, SKEW_MAX};

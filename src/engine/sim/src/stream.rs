@@ -174,6 +174,35 @@ impl World {
             .map_or(&[], |stream| &stream.endpoints)
     }
 
+    /// Returns the revision of the newest watch event that is on its way to a stream's client.
+    pub fn newest_event_in_flight(&self, key: StreamKey) -> Option<u64> {
+        let current = (key, self.streams.get(&key)?.connection);
+        let revisions = self
+            .event_queue
+            .events()
+            .filter_map(|(_, event)| match event {
+                Event::StreamDown {
+                    stream,
+                    connection,
+                    response,
+                } if (*stream, *connection) == current
+                    && let StreamResponse::Watch(response) = &**response =>
+                {
+                    Some(
+                        response
+                            .events
+                            .last()?
+                            .kv
+                            .as_ref()?
+                            .mod_revision
+                            .cast_unsigned(),
+                    )
+                }
+                _ => None,
+            });
+        revisions.max()
+    }
+
     /// Whether the last attempt to connect a stream failed at every endpoint.
     pub fn is_stream_refused(&self, key: StreamKey) -> bool {
         let stream = self.streams.get(&key);

@@ -8,18 +8,17 @@ pub(crate) mod log;
 pub(crate) mod message;
 mod programs;
 pub(crate) mod reachability;
+mod trace_target;
 pub(crate) mod waits;
 pub(crate) mod watchers;
-pub(crate) mod waterfall;
 pub(crate) mod write_outcome;
 
 pub(crate) use log::MemberLog;
 pub(crate) use message::packet_name;
 pub(crate) use programs::is_running_healthy_go_program;
 pub(crate) use reachability::{best_informed_member, fallback_for_endpoint};
+pub(crate) use trace_target::TraceTarget;
 pub(crate) use waits::command_wait_reason;
-pub(crate) use watchers::event_awaited_by_watcher;
-pub(crate) use waterfall::{TraceTarget, WaterfallBuilder};
 pub(crate) use write_outcome::{entries_dropped_during, was_matching_request_logged};
 
 use crate::scene::Scene;

@@ -1,45 +1,8 @@
 //! Determines what a watcher is waiting for.
 
-use crate::{
-    scene::Scene,
-    view::{AwaitedEvent, RequestKey, WatchedKeys, WatcherSyncState},
-};
-use bytes::Bytes;
-use ctl::client::prefix_end;
+use crate::view::WatcherSyncState;
 use etcd::watch::{Group, StreamId};
-use sim::{ClientWatcher, Node, Owner};
-
-/// Returns the keys and revision that a watch request is waiting for, or `None` unless its watcher
-/// is synced.
-pub(crate) fn event_awaited_by_watcher(scene: &Scene, key: RequestKey) -> Option<AwaitedEvent> {
-    let (RequestKey::Call(run, number) | RequestKey::Event(run, number, _)) = key else {
-        return None;
-    };
-    let world = scene.world();
-    let mut streams = world.streams_of(Owner(run));
-    let stream = streams.find(|stream| stream.number == number)?;
-    let watching = world
-        .client_watchers()
-        .find(|watching| watching.key == stream.key)?;
-    let member = watching.member?;
-    let (pace, next) = sync_status(&watching, world.node(member));
-    let waits = matches!(pace, WatcherSyncState::Synced { .. });
-    waits.then(|| AwaitedEvent {
-        member,
-        key: watching.asked.key.clone(),
-        keys: watched_keys(&watching.asked.key, &watching.asked.range_end),
-        next,
-    })
-}
-
-pub(crate) fn watched_keys(key: &Bytes, end: &Bytes) -> WatchedKeys {
-    match &end[..] {
-        b"" => WatchedKeys::One,
-        b"\0" => WatchedKeys::On,
-        _ if *end == prefix_end(key) => WatchedKeys::Prefix,
-        _ => WatchedKeys::Before(end.clone()),
-    }
-}
+use sim::{ClientWatcher, Node};
 
 /// Returns the first revision that a watcher should receive: its requested start revision, or else
 /// the one after its creation.

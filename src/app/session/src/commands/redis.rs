@@ -241,7 +241,10 @@ fn format_puts(prefix: &str, pairs: &[&str]) -> Option<String> {
         puts.retain(|(earlier, _)| *earlier != key);
         puts.push((key, txn_word(value)?));
     }
-    let puts: Vec<String> = puts.iter().map(|(key, value)| format_put(key, value, "")).collect();
+    let puts: Vec<String> = puts
+        .iter()
+        .map(|(key, value)| format_put(key, value, ""))
+        .collect();
     Some(format_txn(None, &puts))
 }
 

@@ -2,12 +2,10 @@
 //! way, such as forwarding, disk sync and commit.
 
 use super::expectations::Discarded;
-use crate::{
-    Session,
-    requests::exchange::Exchange,
-    view::{RequestKey, SpanKind, WaterfallOutcome},
-};
+use crate::{Session, analysis::MemberLog, requests::exchange::Exchange};
+use etcd::record::request_id_of;
 use lesson::Hop;
+use sim::{Node, Owner};
 use units::Micros;
 
 impl Session {
@@ -28,40 +26,42 @@ impl Session {
         }
     }
 
-    fn latest_request(&self, is_wanted: impl Fn(&Exchange) -> bool) -> Option<RequestKey> {
+    fn latest_request(&self, is_wanted: impl Fn(&Exchange) -> bool) -> Option<(Owner, u32)> {
         let wanted = self
             .scene
             .exchanges
             .iter()
             .filter(|(_, exchange)| is_wanted(exchange));
-        wanted.last().map(|(id, _)| RequestKey::Call(id.0, id.1))
+        wanted.last().map(|(id, _)| (Owner(id.0), id.1))
     }
 
-    fn request_has_reached(&self, request: RequestKey, hop: Hop) -> bool {
-        let Some(waterfall) = self.waterfall(request) else {
+    fn request_has_reached(&self, (owner, call): (Owner, u32), hop: Hop) -> bool {
+        let world = self.world();
+        let Some(trail) = world.request_trail_of_call(owner, call) else {
             return false;
         };
-        let has_ended = |kind| {
-            waterfall
-                .parts
-                .iter()
-                .any(|part| part.what == kind && part.ends < self.now())
+        let uncommitted_index = |node: &Node| {
+            let mut tail = MemberLog::new(node).uncommitted();
+            let entry = tail.find(|entry| request_id_of(entry.kind, &entry.data) == trail.request);
+            entry.map(|entry| entry.index)
         };
+        let applied_index = trail.entry.map(|(_, index)| index);
+        let is_synced = |node: &Node| {
+            uncommitted_index(node).is_some_and(|index| node.disk().synced_index() >= index)
+        };
+        let leader = world.leader().and_then(|leader| world.node(leader));
         match hop {
-            Hop::Call => has_ended(SpanKind::Call),
-            Hop::Forward => has_ended(SpanKind::Forward),
-            Hop::Sync => has_ended(SpanKind::Sync),
-            Hop::Commit => waterfall.commit.is_some(),
-            Hop::Answer => waterfall.outcome == WaterfallOutcome::Answered,
-            Hop::File => {
-                waterfall
-                    .commit
-                    .zip(waterfall.entry)
-                    .is_some_and(|((leader, _), index)| {
-                        let node = self.world().node(leader);
-                        node.is_some_and(|node| node.disk().backend().consistent_index() >= index)
-                    })
+            Hop::Call => true,
+            Hop::Forward => {
+                applied_index.is_some()
+                    || world.nodes().any(|node| uncommitted_index(node).is_some())
             }
+            Hop::Sync => applied_index.is_some() || world.nodes().any(is_synced),
+            Hop::Commit => applied_index.is_some(),
+            Hop::Answer => trail.answered.is_some(),
+            Hop::File => applied_index
+                .zip(leader)
+                .is_some_and(|(index, leader)| leader.disk().backend().consistent_index() >= index),
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::{
     analysis::{TraceTarget, comparisons::comparisons_of, write_outcome::write_outcome},
     model::{Comparison, EntryRequest},
     scene::Scene,
-    view::{RequestKey, WaterfallSubject, WriteOutcome},
+    view::{RequestKey, WriteOutcome},
 };
 
 /// The state of a replay after one event or input.
@@ -72,6 +72,11 @@ impl Session {
         }
     }
 
+    /// Whether a call, a log entry or the latest exchange on a stream is still under way.
+    pub fn is_under_way(&self, key: RequestKey) -> bool {
+        TraceTarget::for_request(&self.scene, key).is_some_and(|target| !target.is_finished)
+    }
+
     /// Returns a call, a log entry, or the latest exchange on a stream, with the time of its latest response.
     pub fn latest_exchange(&self, key: RequestKey) -> Option<(EntryRequest, Micros)> {
         let target = TraceTarget::for_request(&self.scene, key)?;
@@ -79,7 +84,7 @@ impl Session {
             return Some((EntryRequest::new(key, target.start_time), target.start_time));
         };
         let mut request = self.scene.entry_request((run, number), target.start_time);
-        if let WaterfallSubject::Event(revision) = target.about {
+        if let Some(revision) = target.event {
             request.key = RequestKey::Event(run, number, revision);
         }
         let responded_at = self.scene.exchanges.get(&(run, number))?.responded_at;

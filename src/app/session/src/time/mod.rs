@@ -19,7 +19,6 @@ mod rebase;
 mod replay;
 mod travel;
 mod undo;
-mod waterfall;
 
 pub(super) use branch::{Branch, COMMITS_MAX, Fork, INPUTS_MAX};
 pub(super) use chronicle::{Chronicle, CommandStart, CommitRecord, LeaseEvent, partition_point};

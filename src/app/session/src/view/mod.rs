@@ -31,7 +31,6 @@ mod timeline;
 mod traffic;
 mod wait;
 mod watchers;
-mod waterfall;
 mod write_outcome;
 
 pub use activity::*;
@@ -60,7 +59,6 @@ pub use timeline::*;
 pub use traffic::*;
 pub use wait::*;
 pub use watchers::*;
-pub use waterfall::*;
 pub use write_outcome::*;
 
 pub use etcd::record::RecordKind;

@@ -3,7 +3,8 @@
 
 pub use forms::{FieldRow, FormResult, RequestForms, Segment, SegmentedForms, Unrepresentable};
 
-use super::{RequestKey, WriteOutcome};
+use super::WriteOutcome;
+use units::Index;
 
 /// The requests that one command sent, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -16,7 +17,7 @@ pub struct Requests {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestDetail {
-    /// The key that identifies this request when its waterfall diagram is requested.
+    /// The key that identifies this request when its explanation is requested.
     pub key: RequestKey,
     pub forms: RequestForms,
     /// The request's representations in `forms` (etcdctl, Go, gRPC and so on), each split into
@@ -34,4 +35,16 @@ pub struct RequestDetail {
     pub refused: Option<String>,
     /// The outcome of the write, if the client received no response to it.
     pub fate: Option<WriteOutcome>,
+}
+
+/// Identifies the request that an explanation follows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RequestKey {
+    /// A call made by a command: the ID of the command's run, and the call's number within that
+    /// run.
+    Call(u64, u32),
+    /// A watch event: the run ID and call number of the watch, and the event's revision.
+    Event(u64, u32, u64),
+    /// A request that is known only from the Raft log, identified by its entry's index.
+    Entry(Index),
 }

@@ -107,7 +107,7 @@ impl Checker {
 
     pub(super) fn check_statement(&mut self, statement: &Statement) {
         self.with_depth_limit(statement.pos, |checker| {
-            checker.check_statement_kind(statement)
+            checker.check_statement_kind(statement);
         });
     }
 

@@ -23,9 +23,7 @@ pub struct Props {
 /// Returns a number that changes when the explanation may have. The fate of a finished request can still
 /// change, but then the console gets an entry.
 fn refresh_key(host: &Host, key: RequestKey) -> (bool, u64) {
-    let is_finished = host
-        .read(|session| session.waterfall_target(key))
-        .is_none_or(|target| target.2);
+    let is_finished = !host.read(|session| session.is_under_way(key));
     let version = match (host.clock().is_advancing(), is_finished) {
         (false, _) => host.read(Session::version),
         (true, false) => host.read(Session::version) / REFRESH_INTERVAL_EVENTS,

@@ -55,7 +55,8 @@ fn compacted_hint(invocation: &Invocation<'_>) -> Option<Hint> {
 /// Returns a command that reads a watch's keys at the newest revision, and watches from the next one. A
 /// watch from the oldest revision would miss the compacted changes, including deletions.
 fn read_then_watch_command(invocation: &Invocation<'_>) -> Option<String> {
-    let reads_empty_key = invocation.args().first()?.is_empty() && !invocation.is_flag_set("prefix");
+    let reads_empty_key =
+        invocation.args().first()?.is_empty() && !invocation.is_flag_set("prefix");
     if reads_empty_key || invocation.argv.iter().any(|arg| arg == b"--") {
         return None;
     }

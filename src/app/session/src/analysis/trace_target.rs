@@ -1,26 +1,22 @@
-//! Selects what a waterfall diagram shows: a whole call, the latest exchange on a stream, or a log
+//! Selects what is explained for a request: a whole call, the latest exchange on a stream, or a log
 //! entry from the moment a member received its request.
 
 use crate::{
     analysis::{MemberLog, newest_state},
     requests::exchange::Exchange,
     scene::Scene,
-    view::{RequestKey, WaterfallSubject},
+    view::RequestKey,
 };
 use etcd::{api::StreamResponse, record::request_id_of};
 use forms::{ClientRequest, ClientResponse};
-use sim::{ClientActivityKind, Owner, Trail};
+use sim::{Owner, Trail};
 use units::{Index, Micros};
 
-/// The request, watch event or log entry that a waterfall diagram traces.
+/// The request, watch event or log entry that an explanation follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct TraceTarget {
-    pub(crate) about: WaterfallSubject,
-    /// The client job that sent the request, and that job's number for the call or stream. `None`
-    /// when tracing a log entry.
-    pub(super) client: Option<(Owner, u32)>,
-    /// The ID of the request that becomes a log entry, if it is known in advance.
-    pub(super) request: Option<u64>,
+    /// The revision, if the target is a watch event.
+    pub(crate) event: Option<u64>,
     pub(crate) start_time: Micros,
     /// Whether the traced activity has already finished.
     pub(crate) is_finished: bool,
@@ -35,10 +31,8 @@ impl TraceTarget {
         };
         let exchange = scene.exchanges.get(&(run, number))?;
         let client = (Owner(run), number);
-        let target = |about, from| Self {
-            about,
-            client: Some(client),
-            request: None,
+        let target = |from| Self {
+            event: None,
             start_time: from,
             is_finished: exchange
                 .responded_at
@@ -47,12 +41,12 @@ impl TraceTarget {
         Some(match exchange.request {
             ClientRequest::Call(_) => Self {
                 is_finished: !scene.world().is_call_pending(client.0, number),
-                ..target(WaterfallSubject::Request, exchange.sent_at)
+                ..target(exchange.sent_at)
             },
-            ClientRequest::KeepAlive(_) => target(WaterfallSubject::Renewal, exchange.last_sent_at),
+            ClientRequest::KeepAlive(_) => target(exchange.last_sent_at),
             ClientRequest::Watch(_) => {
                 watch_event_target(scene, exchange, client, selected_revision)
-                    .unwrap_or_else(|| target(WaterfallSubject::Watcher, exchange.sent_at))
+                    .unwrap_or_else(|| target(exchange.sent_at))
             }
         })
     }
@@ -69,13 +63,7 @@ fn watch_event_target(
     let world = scene.world();
     let mut streams = world.streams_of(client.0);
     let stream = streams.find(|stream| stream.number == client.1);
-    let trips = stream.map(|stream| world.stream_activities(stream.key));
-    let trips = trips.unwrap_or_default().into_iter();
-    let in_flight = trips.filter_map(|trip| match trip.what {
-        ClientActivityKind::Events(_, last) => Some(last),
-        _ => None,
-    });
-    let in_flight = in_flight.max();
+    let in_flight = stream.and_then(|stream| world.newest_event_in_flight(stream.key));
     let last_received = || {
         let Some(Ok(ClientResponse::Message(StreamResponse::Watch(answer)))) = &exchange.response
         else {
@@ -94,34 +82,25 @@ fn watch_event_target(
         return None;
     }
     Some(TraceTarget {
-        about: WaterfallSubject::Event(revision),
-        client: Some(client),
-        request: live.map(|live| live.request),
+        event: Some(revision),
         start_time: live.map_or(exchange.sent_at, |live| live.named),
         is_finished: in_flight != Some(revision),
     })
 }
 
-/// Returns the waterfall target for the log entry at `index`. The waterfall starts when a member
+/// Returns the target for the log entry at `index`. It starts when a member
 /// received the request that became this entry.
 fn log_entry_target(scene: &Scene, index: Index) -> Option<TraceTarget> {
     let world = scene.world();
     let mut nodes = world.nodes();
     let entry = nodes.find_map(|node| MemberLog::new(node).get(index))?;
     let trail = world.trail(request_id_of(entry.kind, &entry.data))?;
-    let by_lessor = trail.owner == Owner::UNTRACED;
     let applied = |trail: &Trail| {
         let node = world.node(trail.member);
         node.is_some_and(|node| node.state().consistent_index() >= index)
     };
     Some(TraceTarget {
-        about: if by_lessor {
-            WaterfallSubject::Expiry
-        } else {
-            WaterfallSubject::Entry
-        },
-        client: None,
-        request: Some(trail.request),
+        event: None,
         start_time: trail.named,
         is_finished: applied(trail),
     })
