@@ -16,6 +16,10 @@ pub enum HistoryCondition {
     Unbalanced(Vec<String>),
     /// The key has, or was deleted with, a lease whose TTL is above this many seconds.
     LongLease(String, i64),
+    /// Just before the first key's latest change, the second key had a lease of at most this many seconds.
+    UnderLease(String, String, i64),
+    /// A put gave the key another value, or created it.
+    Altered(String),
     /// The latest changes of these keys are in one revision.
     Together(Vec<String>),
     /// Some revision changed one of these keys, but not all of them.
@@ -36,14 +40,14 @@ pub enum HistoryCondition {
     FromGo(String),
     /// The Go program that wrote the key has kept it alive, without a gap, for longer than its lease's TTL.
     KeptAlive(String),
-    /// The key's latest change took effect, although its client got an error.
+    /// The key's latest change took effect, although its client got an error or gave up.
     Unacknowledged(String),
     /// The member won the latest election, and every other member that could have won had an older log.
     Unrivaled(String),
     /// A put of a key that matches this pattern was committed.
     Committed(String),
-    /// The client of such a put was told OK.
-    Acknowledged(String),
+    /// The client of such a put, with this value if there is one, was told OK.
+    Acknowledged(String, Option<String>),
     /// Such a put was committed, but the newest leader was elected without it.
     Forgotten(String),
     /// The first key was given a value while the second key, a lock, had another one.
@@ -107,6 +111,19 @@ impl HistoryCondition {
                 }),
                 "long-lease KEY 30",
             ),
+            "under-lease" => (
+                <[&str; 3]>::try_from(arguments)
+                    .ok()
+                    .and_then(|[key, lock, seconds]| {
+                        Some(Self::UnderLease(
+                            key.to_owned(),
+                            lock.to_owned(),
+                            seconds.parse().ok()?,
+                        ))
+                    }),
+                "under-lease KEY LOCK 60",
+            ),
+            "altered" => (only.map(Self::Altered), "altered KEY"),
             "ordered" => (
                 pair.map(|[first, second]| Self::Ordered(first.to_owned(), second.to_owned())),
                 "ordered KEY KEY",
@@ -119,7 +136,15 @@ impl HistoryCondition {
                 "endpoints KEY 3",
             ),
             "committed" => (only.map(Self::Committed), "committed KEY"),
-            "acknowledged" => (only.map(Self::Acknowledged), "acknowledged KEY"),
+            "acknowledged" => (
+                match *arguments {
+                    [key, "=", value] => {
+                        Some(Self::Acknowledged(key.to_owned(), Some(value.to_owned())))
+                    }
+                    _ => only.map(|key| Self::Acknowledged(key, None)),
+                },
+                "acknowledged KEY = VALUE",
+            ),
             "forgotten" => (only.map(Self::Forgotten), "forgotten KEY"),
             "trespassed" => (
                 pair.map(|[key, lock]| Self::Trespassed(key.to_owned(), lock.to_owned())),

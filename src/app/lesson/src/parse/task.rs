@@ -151,6 +151,7 @@ fn can_be_kept(condition: &Expect) -> bool {
             Expect::History(history) => matches!(
                 history,
                 HistoryCondition::Changed(_)
+                    | HistoryCondition::Altered(_)
                     | HistoryCondition::Apart(_)
                     | HistoryCondition::Blind(_)
                     | HistoryCondition::Erased(_)

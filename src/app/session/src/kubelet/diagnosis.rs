@@ -40,6 +40,23 @@ impl Kubelet {
         problems
     }
 
+    /// Returns the problems that don't stop a simulated Pod, but that would break a real node: a stopped
+    /// kubelet, one of `programs` in another program's image, and a lost data directory.
+    pub(crate) fn hidden_problems(&self, programs: &[&str], files: &Files) -> Vec<UnmetGoal> {
+        let mut problems = Vec::from_iter(self.stopped.then_some(UnmetGoal::KubeletStopped));
+        for spec in self.pods.iter().flat_map(|pod| &pod.manifest.containers) {
+            let name = spec.executable_name();
+            if programs.contains(&name) && !spec.image.contains(name) {
+                problems.push(UnmetGoal::WrongImage(name.to_owned(), spec.image.clone()));
+            }
+        }
+        let is_etcd_running = self.is_running("etcd", files);
+        let lost = (self.data_dir_export.iter())
+            .filter(|export| is_etcd_running && !export.is_intact(files));
+        problems.extend(lost.map(|export| UnmetGoal::LostDataDir(export.directory().to_owned())));
+        problems
+    }
+
     /// Returns the setting that made etcd start on an empty data directory, or `None` if there is
     /// no etcd Pod.
     pub(crate) fn empty_data_dir_cause(&self) -> Option<UnmetGoal> {

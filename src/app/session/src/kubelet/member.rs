@@ -39,6 +39,14 @@ impl DataDirExport {
     pub(super) fn directory(&self) -> &str {
         &self.directory
     }
+
+    /// Returns whether the directory still has the exported files.
+    pub(super) fn is_intact(&self, files: &Files) -> bool {
+        matches!(
+            read_data_dir(files, &self.directory),
+            Ok(Some((database, wal))) if database == self.database && wal == self.wal
+        )
+    }
 }
 
 /// The contents of a data directory's database file and WAL file, in that order.

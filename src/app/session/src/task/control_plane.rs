@@ -10,7 +10,7 @@ use crate::{Seek, Session, kubelet::Kubelet, view::FaultEvent};
 use bytes::Bytes;
 use etcd::{
     State,
-    backend::{Restore, Snapshot},
+    backend::{Restore, SHA256_BYTES, Snapshot, sha256},
 };
 use lesson::{Database, Lesson, LessonLine};
 use units::{Entry, Rng};
@@ -163,6 +163,9 @@ impl BackupPlan {
         if !unmet.is_empty() {
             unmet.extend(kubelet.map(Kubelet::problems).unwrap_or_default());
         }
+        if let Some(kubelet) = kubelet {
+            unmet.extend(kubelet.hidden_problems(&STATIC_PODS, files));
+        }
         unmet.extend(self.unmet_backup_goal(session, initial));
         unmet
     }
@@ -173,14 +176,24 @@ impl BackupPlan {
         let Some((saved, file)) = file.clone().and_then(read_snapshot).zip(file) else {
             return Some(UnmetGoal::NoBackup(path));
         };
-        if self.is_restored(initial, &saved) {
-            Some(UnmetGoal::LateBackup(path))
+        if !has_valid_checksum(&file) {
+            Some(UnmetGoal::BadChecksum(path))
+        } else if self.is_restored(initial, &saved) {
+            Some(match existed_before_restore(session, &file) {
+                true => UnmetGoal::OldBackup(path),
+                false => UnmetGoal::LateBackup(path),
+            })
         } else if !permanent_pairs(initial).all(|pair| has_value(&saved, &pair)) {
             Some(UnmetGoal::IncompleteBackup(path))
         } else {
             (!existed_before_restore(session, &file)).then_some(UnmetGoal::LateBackup(path))
         }
     }
+}
+
+fn has_valid_checksum(file: &[u8]) -> bool {
+    file.split_last_chunk::<SHA256_BYTES>()
+        .is_some_and(|(database, checksum)| sha256(database) == *checksum)
 }
 
 /// Returns whether some file had these contents before etcd first started on other data. The user may have

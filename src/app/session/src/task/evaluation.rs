@@ -134,6 +134,12 @@ impl<'a> Evaluator<'a> {
         if self.holds(StateCondition::Alarm) {
             unmet.push(UnmetGoal::Alarm);
         }
+        if state.auth.enabled {
+            unmet.push(UnmetGoal::AuthEnabled);
+        }
+        let nodes = self.session.world().nodes();
+        let full = nodes.filter(|node| node.is_member() && node.disk().is_full());
+        unmet.extend(full.map(|node| UnmetGoal::FullDisk(node.member().name.clone())));
         if harm.iter().any(|harm| matches!(harm, Harm::Keys(..))) {
             unmet.push(UnmetGoal::LostKeys);
         }
@@ -251,7 +257,7 @@ impl<'a> Evaluator<'a> {
         if kind == TaskKind::Backup && !self.plan.backup.is_restored(&self.initial, state) {
             return None;
         }
-        let lost = find_lost_keys(self.session, kind, &self.initial, state);
+        let lost = find_lost_keys(self.session, &self.plan, &self.initial, state);
         Some(Harm::Keys(lost.len(), lost.first()?.clone()))
     }
 

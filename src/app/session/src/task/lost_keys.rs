@@ -1,6 +1,6 @@
 //! Finds the keys that a challenge began with, and that the user has lost since.
 
-use super::{START_TIME, TaskKind};
+use super::{START_TIME, TaskKind, plan::Plan};
 use crate::Session;
 use etcd::{State, api::KeyValue};
 
@@ -8,23 +8,24 @@ use etcd::{State, api::KeyValue};
 /// a lease are left out, since they expire by themselves.
 pub(super) fn find_lost_keys(
     session: &Session,
-    kind: TaskKind,
+    plan: &Plan,
     initial: &State,
     current: &State,
 ) -> Vec<String> {
     // The restore that the backup challenge asks for undoes whatever happened before it.
     let replacements = session.data_replacements(START_TIME);
     let earlier: Vec<Session> = replacements
-        .filter(|_| kind != TaskKind::Backup)
+        .filter(|_| plan.task.kind != TaskKind::Backup)
         .filter_map(|at| session.just_before(at.stamp.time))
         .collect();
     let states = || {
         let nodes = earlier.iter().flat_map(|moment| moment.world().nodes());
         nodes.map(sim::Node::state).chain([current])
     };
-    // Without a quorum, copying a key from another survivor is one way to recover it.
-    let may_recreate = kind == TaskKind::Alone;
+    // If one survivor missed the last write, copying that key from another is one way to recover it.
+    let missed = plan.behind.and(plan.key_values.last());
     let is_lost = |pair: &KeyValue| {
+        let may_recreate = missed.is_some_and(|(key, _)| pair.key == key.as_bytes());
         !has_value(current, pair)
             || states().any(|state| {
                 was_destroyed(state, pair) || !may_recreate && was_recreated(state, initial, pair)

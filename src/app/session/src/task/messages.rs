@@ -74,10 +74,25 @@ sentences! {
     LateBackup(file: String)
         "`{file}` was saved after the restore, but must be saved before it",
         "`{file}` 是在恢复之后保存的，应在恢复之前保存";
+    OldBackup(file: String)
+        "`{file}` holds the data of the earlier snapshot, but must hold what etcd had before the restore",
+        "`{file}` 里是较早那份快照的数据，应保存恢复之前 etcd 中的数据";
+    BadChecksum(file: String)
+        "`{file}` has no valid checksum, so `snapshot restore` would reject it",
+        "`{file}` 没有有效的校验和，`snapshot restore` 会拒绝它";
     IncompleteBackup(file: String)
         "`{file}` lacks data that etcd held at the start",
         "`{file}` 缺少挑战开始时 etcd 中的数据";
     PodDown(name: &'static str) "the Pod `{name}` is not running yet", "Pod `{name}` 还没有运行";
+    WrongImage(name: String, image: String)
+        "the image `{image}` does not contain `{name}`",
+        "镜像 `{image}` 里没有 `{name}`";
+    KubeletStopped
+        "the kubelet is stopped, so nothing would restart the Pods",
+        "kubelet 已停止，Pod 退出后没人重启";
+    LostDataDir(directory: String)
+        "etcd's files in `{directory}` were removed or replaced, so its data would not survive a restart",
+        "`{directory}` 里 etcd 的文件已被删除或替换，重启后数据会丢失";
     Gone(object: String) "the {object} has not been restored yet", "{object} 还没有恢复";
     /// The host directory that backs etcd's volume contained no data.
     Empty(directory: String)
@@ -100,6 +115,12 @@ sentences! {
     Manifest(file: String)
         "`{file}` is missing, so its Pod is not running",
         "缺少 `{file}`，它的 Pod 没有运行";
+    AuthEnabled
+        "authentication is enabled, so the cluster rejects its existing clients",
+        "认证已开启，集群会拒绝现有的客户端";
+    FullDisk(name: String)
+        "the disk on `{name}` is full, so it will crash as soon as a file must grow",
+        "`{name}` 的磁盘已满，文件一增长它就会崩溃";
     Alarm "the cluster still has an active alarm", "集群的告警尚未解除";
     /// A member's database file is larger than half of the quota. The sizes are in kB.
     Large(name: String, size: u64, most: u64)
@@ -118,9 +139,10 @@ sentences! {
         "没有可更换的磁盘，`{name}` 必须带着它的慢磁盘留在集群中";
     /// The user sped up a slow disk in the simulator at some time.
     Mended(name: String)
-        "using `sim` to speed up the disk on `{name}` doesn't count as a fix: a real disk would \
-         still be slow, so try again",
-        "用 `sim` 加快 `{name}` 的磁盘不算解决：真实的磁盘仍然会很慢，请再试一次";
+        "`sim heal` or `sim disk` sped up the disk on `{name}`, which doesn't count as a fix: a real \
+         disk would still be slow, so try again, and heal only links, with `sim heal A B`",
+        "`sim heal` 或 `sim disk` 加快了 `{name}` 的磁盘，这不算解决：真实的磁盘仍然会很慢。请再试一次，\
+         只恢复链路可以用 `sim heal A B`";
 }
 
 sentences! {

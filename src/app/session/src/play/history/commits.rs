@@ -13,7 +13,7 @@ impl History<'_> {
     pub(super) fn has_committed_put(
         &self,
         pattern: &str,
-        is_wanted: &dyn Fn(&Trail) -> bool,
+        is_wanted: &dyn Fn(&Exchange, &Trail) -> bool,
     ) -> Result<bool, Discarded> {
         let is_found = self.exchanges().flat_map(|exchanges| exchanges.iter()).any(
             |((run, call), exchange)| {
@@ -22,7 +22,7 @@ impl History<'_> {
                     .world()
                     .request_trail_of_call(Owner(*run), *call);
                 trail.is_some_and(|trail| {
-                    self.is_committed_put(exchange, trail, pattern) && is_wanted(trail)
+                    self.is_committed_put(exchange, trail, pattern) && is_wanted(exchange, trail)
                 })
             },
         );
@@ -30,6 +30,23 @@ impl History<'_> {
             false if self.may_lack_requests() => Err(Discarded::Requests),
             _ => Ok(is_found),
         }
+    }
+
+    /// Returns whether the client that made this revision got an error, or stopped waiting for the response.
+    pub(super) fn is_unacknowledged(&self, revision: u64) -> Result<bool, Discarded> {
+        let world = self.session.world();
+        let has_given_up = || {
+            let origin = self.state.origin(revision);
+            let trail = origin.and_then(|origin| world.trail(origin.request));
+            trail.is_some_and(|trail| !world.is_call_pending(trail.owner, trail.call))
+        };
+        let request = self.request(revision)?;
+        Ok(request.is_some_and(|write| {
+            write
+                .response
+                .as_ref()
+                .map_or_else(has_given_up, Result::is_err)
+        }))
     }
 
     fn is_committed_put(&self, exchange: &Exchange, trail: &Trail, pattern: &str) -> bool {

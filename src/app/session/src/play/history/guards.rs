@@ -1,15 +1,14 @@
 //! Decides whether a transaction's comparisons protected its write against other clients.
 
 use super::{Discarded, History};
-use crate::requests::exchange::Exchange;
 use etcd::{
     api::{
-        Compare, CompareResult, CompareTarget, Request, RequestOp, Response, compare::TargetUnion,
-        request_op,
+        Compare, CompareResult, CompareTarget, Request, RequestOp, TxnRequest,
+        compare::TargetUnion, request_op,
     },
     store::in_range,
 };
-use forms::{ClientRequest, ClientResponse};
+use forms::ClientRequest;
 use lesson::Field;
 
 impl History<'_> {
@@ -35,44 +34,56 @@ impl History<'_> {
         by: &str,
         fields: &[Field],
     ) -> Result<bool, Discarded> {
-        let Some(Exchange {
-            request: ClientRequest::Call(Request::Txn(txn)),
-            response: Some(Ok(ClientResponse::Response(Response::Txn(response)))),
-            ..
-        }) = self.request(revision)?
-        else {
-            return Ok(false);
-        };
-        // Takes the result that each comparison would have had, or `None` where that is not known.
-        let changes_branch = |result: &dyn Fn(&Compare) -> Option<bool>| match response.succeeded {
-            true => txn
-                .compare
-                .iter()
-                .any(|compare| result(compare) == Some(false)),
-            false => txn
-                .compare
-                .iter()
-                .all(|compare| result(compare) == Some(true)),
+        let txn = match self.request(revision)?.map(|exchange| &exchange.request) {
+            Some(ClientRequest::Call(Request::Txn(txn))) => txn,
+            // A revoke deletes a key only if the key still has that lease.
+            Some(ClientRequest::Call(Request::LeaseRevoke(_))) => {
+                return Ok(key == by && fields.contains(&Field::Lease));
+            }
+            _ => return Ok(false),
         };
         let version = self.version_before(revision, by);
-        let notices_change = changes_branch(&|compare| {
+        let is_proof = |field| {
+            fields.contains(&field)
+                && (field != Field::Lease || !self.reuses_lease_of_setup(revision, by))
+        };
+        let notices_change = skips_write(txn, key.as_bytes(), &|compare| {
             let is_relevant = in_range(&compare.key, &compare.range_end, by.as_bytes())
-                && compared_field(compare).is_some_and(|field| fields.contains(&field));
+                && compared_field(compare).is_some_and(is_proof);
             result_after_change(compare, revision, version + 1).filter(|_| is_relevant)
         });
         // A deleted key just drops out of a range, so only a comparison of the key itself notices that.
-        let notices_deletion = changes_branch(&|compare| {
+        let notices_deletion = skips_write(txn, key.as_bytes(), &|compare| {
             result_for_missing_key(compare)
                 .filter(|_| compare.key == by.as_bytes() && compare.range_end.is_empty())
         });
-        let other_branch = if response.succeeded {
-            &txn.failure
-        } else {
-            &txn.success
-        };
-        Ok(notices_change
-            && (notices_deletion || version == 0)
-            && !writes(other_branch, key.as_bytes()))
+        Ok(notices_change && (notices_deletion || version == 0))
+    }
+
+    /// Returns whether the key, just before `revision`, had been recreated with the lease ID that it had
+    /// after the setup. A client can choose a lease's ID.
+    fn reuses_lease_of_setup(&self, revision: u64, key: &str) -> bool {
+        self.version_at(key, self.since)
+            .zip(self.version_at(key, revision - 1))
+            .is_some_and(|(first, last)| first.lease == last.lease && first.create != last.create)
+    }
+}
+
+/// Returns whether the transaction is sure to leave `key` alone. `result` returns the result that a
+/// comparison would have, or `None` where that is not known.
+fn skips_write(txn: &TxnRequest, key: &[u8], result: &dyn Fn(&Compare) -> Option<bool>) -> bool {
+    let skips_nested = |operations: &[RequestOp]| {
+        operations.iter().all(|operation| match &operation.request {
+            Some(request_op::Request::Txn(nested)) => skips_write(nested, key, result),
+            _ => !writes(std::slice::from_ref(operation), key),
+        })
+    };
+    let mut results = txn.compare.iter().map(result);
+    match (writes(&txn.success, key), writes(&txn.failure, key)) {
+        (false, false) => true,
+        (true, false) => results.any(|holds| holds == Some(false)) || skips_nested(&txn.success),
+        (false, true) => results.all(|holds| holds == Some(true)) || skips_nested(&txn.failure),
+        (true, true) => false,
     }
 }
 

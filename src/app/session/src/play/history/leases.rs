@@ -7,10 +7,11 @@ use forms::ClientResponse;
 use units::{LeaseId, Micros};
 
 impl History<'_> {
-    /// Returns the TTL of the lease that the key's latest put attached it to, even if that lease has ended.
-    pub(super) fn latest_ttl(&self, key: &str) -> Result<Option<i64>, Discarded> {
+    /// Returns the TTL of the lease that the key's last put up to `revision` attached it to, even if that
+    /// lease has ended.
+    pub(super) fn ttl_at(&self, key: &str, revision: u64) -> Result<Option<i64>, Discarded> {
         let store = &self.state.store;
-        let mut changes = store.changes_newest_first(key.as_bytes(), u64::MAX);
+        let mut changes = store.changes_newest_first(key.as_bytes(), revision);
         let put = changes.find(|change| !change.is_tombstone());
         let put = put.map(|put| put.to_key_version());
         let Some(put) = put.filter(|put| put.lease != LeaseId::NONE) else {
@@ -35,8 +36,10 @@ impl History<'_> {
     /// Returns whether the Go program that wrote the key has kept it, ever since its first put, and for at
     /// least one TTL. It may renew the lease, or move the key to a new one.
     pub(super) fn is_kept_alive(&self, key: &str) -> Result<bool, Discarded> {
-        let (Some(pair), Some(ttl)) = (self.state.store.get(key.as_bytes()), self.latest_ttl(key)?)
-        else {
+        let (Some(pair), Some(ttl)) = (
+            self.state.store.get(key.as_bytes()),
+            self.ttl_at(key, u64::MAX)?,
+        ) else {
             return Ok(false);
         };
         let program_of = |revision| {

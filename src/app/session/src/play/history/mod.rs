@@ -73,9 +73,19 @@ impl<'a> History<'a> {
             HistoryCondition::Unbalanced(keys) => self
                 .revisions_of_any(keys)
                 .any(|revision| self.sum_at(keys, revision) != self.sum_at(keys, self.since)),
-            HistoryCondition::LongLease(key, seconds) => {
-                self.latest_ttl(key)?.is_some_and(|ttl| ttl > *seconds)
-            }
+            HistoryCondition::LongLease(key, seconds) => self
+                .ttl_at(key, u64::MAX)?
+                .is_some_and(|ttl| ttl > *seconds),
+            HistoryCondition::UnderLease(key, lock, seconds) => match latest(key) {
+                Some(revision) if self.version_at(lock, revision - 1).is_some() => self
+                    .ttl_at(lock, revision - 1)?
+                    .is_some_and(|ttl| ttl <= *seconds),
+                _ => false,
+            },
+            HistoryCondition::Altered(key) => self.revisions(key).any(|revision| {
+                let value = |revision| Some(self.version_at(key, revision)?.value);
+                value(revision).is_some() && value(revision) != value(revision - 1)
+            }),
             HistoryCondition::Unguarded(Guard { key, by, fields }) => self
                 .has_client_change(key, &|revision| {
                     Ok(!self.is_guarded(revision, key, by, fields)?)
@@ -110,13 +120,21 @@ impl<'a> History<'a> {
             }
             HistoryCondition::KeptAlive(key) => self.is_kept_alive(key)?,
             HistoryCondition::Unacknowledged(key) => {
-                last_write(key)?.is_some_and(|write| matches!(write.response, Some(Err(_))))
+                latest(key).map_or(Ok(false), |revision| self.is_unacknowledged(revision))?
             }
-            HistoryCondition::Committed(key) => self.has_committed_put(key, &|_| true)?,
-            HistoryCondition::Acknowledged(key) => {
-                self.has_committed_put(key, &|put| put.answered.is_some())?
+            HistoryCondition::Committed(key) => self.has_committed_put(key, &|_, _| true)?,
+            HistoryCondition::Acknowledged(key, value) => {
+                self.has_committed_put(key, &|exchange, trail| {
+                    trail.answered.is_some()
+                        && value.as_ref().is_none_or(|value| {
+                            exchange.puts().iter().any(|put| {
+                                matches_wildcard(&String::from_utf8_lossy(&put.key), key)
+                                    && put.value == value.as_bytes()
+                            })
+                        })
+                })?
             }
-            HistoryCondition::Forgotten(key) => self.has_committed_put(key, &|put| {
+            HistoryCondition::Forgotten(key) => self.has_committed_put(key, &|_, put| {
                 self.is_missing_on_later_leader(put) == Some(true)
             })?,
             HistoryCondition::Trespassed(key, lock) => self.revisions(key).any(|revision| {
