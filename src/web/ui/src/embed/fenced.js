@@ -12,9 +12,9 @@ const SHELL_LANGUAGE = /^(|(ba|z)?sh|shell.*|sh-session|console|terminal|(plain)
 const COMMAND_IN_GO = /^(\$ |\.\/)?etcdctl /m;
 /** What `go_blocks::is_source` in the article crate accepts, after any comments. */
 const GO_SOURCE =
-  /^(\s*(\/\/.*|\.\.\.)\n)*\s*((package|import|func|var|const|type|defer|if|for|switch|select) |(go )?[\w.]+\(|(?!\/\/)\S.* :?= )/;
+  /^(\s|(\/\/.*|\.{3})\n)*((package|import|func|var|const|type|defer|if|for|switch|select) |(go )?[\w.]+\(|(?!\/\/)\S.* :?= )/;
 /** What it accepts without a language, besides declarations with a function. */
-const DISTINCTLY_GO = /^(\s*\/\/.*\n)*\s*[a-z_]([\w.]*\.[A-Z]\w*\(|.* := |.*err = |o func\()/;
+const DISTINCTLY_GO = /^(\s|\/\/.*\n)*[a-z_]([\w.]*\.[A-Z]\w*\(|.*( :|err )= |o func\()/;
 
 /** @param {string} language @param {string} text */
 function looksRunnable(language, text) {
