@@ -105,7 +105,7 @@ test("composer: a mistyped command runs repaired, or as typed", async ({ browser
 
   await user.prompt().fill("MULTI");
   await user.page.keyboard.press("Enter");
-  await expect(choice(user, /^etcdctl txn/)).toBeVisible();
+  await expect(user.page.locator("[data-kind=hint] button").last()).toContainText("etcdctl txn");
   await user.leave();
 });
 

@@ -99,7 +99,9 @@ test("storage: progress that cannot be saved is reported, and lasts until the re
         setItem.call(this, key, value);
       };
     });
-  const user = await Learner.open(browser, appUrl, { query: "&lesson=core-keys&goto=2", prepare });
+  const user = await Learner.open(browser, appUrl, { query: "&lesson=core-keys", prepare });
+  await user.enter("etcdctl put shop/tea 4", "OK");
+  await user.enter("etcdctl get shop/tea", "shop/tea");
   await expect(user.byTestId("kept")).toContainText("storage is full or blocked");
   await user.tab("Playground").click();
   await user.tab("Lessons").click();

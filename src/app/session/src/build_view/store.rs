@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     Session,
-    analysis::{MemberLog, best_informed_member},
+    analysis::{MemberLog, best_informed_member, newest_state},
     model::{LeaseModel, LockRequest, ModelQuery, Row, StoreModel},
     view::{Ending, EntryAction, KeyVersion},
 };
@@ -237,6 +237,15 @@ impl Session {
         let store = &self.scene.world().node(member)?.state().store;
         let change = store.changes_in_revision_range(1..=until).next_back()?;
         Some((change.key().clone(), change.revision()))
+    }
+
+    /// Whether a key is, or was, a client's key for a lock or an election.
+    pub fn is_claim_key(&self, key: &[u8]) -> bool {
+        newest_state(&self.scene).is_some_and(|state| {
+            // The newest change may be the deletion, which has no lease.
+            let mut changes = state.store.changes_newest_first(key, u64::MAX).take(2);
+            changes.any(|change| contested_prefix(key, change.to_key_version().lease).is_some())
+        })
     }
 
     /// Returns a hash that changes whenever the rows or columns of [`Self::store_model`] could. A

@@ -93,10 +93,10 @@ impl ClusterRenderer<'_> {
         if self.cluster.members[member].power == Power::Down {
             return self.render_disk_state(member);
         }
-        let pair = self
-            .pane
-            .host
-            .read(|session| Some(session.world().node(member)?.state().store.get(&key)))?;
+        let (pair, store_revision) = self.pane.host.read(|session| {
+            let store = &session.world().node(member)?.state().store;
+            Some((store.get(&key), store.revision()))
+        })?;
         let columns = label_columns(self.layout);
         let name = escape_key(&key);
         // The whole key, then ever fewer of its last segments
@@ -109,7 +109,10 @@ impl ClusterRenderer<'_> {
         };
         // A value's label is never cut in the middle, because that looks like damaged data.
         let mut choices: Vec<String> = Vec::new();
-        if let Some(pair) = &pair {
+        if self.pane.host.read(|session| session.is_claim_key(&key)) {
+            // The newest candidate is last in line, so its value would name the wrong leader.
+            choices.push(format!("rev {store_revision}"));
+        } else if let Some(pair) = &pair {
             let (value, revision) = (
                 elide_value(&pair.value, 2 * columns + 8),
                 format!("rev {}", pair.mod_revision),
