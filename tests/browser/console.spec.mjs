@@ -227,7 +227,10 @@ test("console: a put that waits for its value does not swallow the next command"
   await user.leave();
 });
 
-test("console: an election names no wrong leader, and a killed client is called killed", async ({ browser, appUrl }) => {
+test("console: an election names no wrong leader, and a killed client is called killed", async ({
+  browser,
+  appUrl,
+}) => {
   const user = await open(browser, appUrl, { query: "&scene=election" });
   await expect(user.page.locator("[data-read] text")).toHaveText(["rev 3", "rev 3", "rev 3"]);
   await user.page.locator(".learn-client[data-job]").first().press("Enter");
