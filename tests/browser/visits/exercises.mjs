@@ -105,7 +105,7 @@ async function partialWork(browser, base) {
   await user.page.keyboard.type("\nput other 1\n\n\n");
   await user.page.locator(".terminal").getByText("SUCCESS", { exact: true }).waitFor();
   await user.enter(
-    "etcdctl lease grant 30 && for key in addr load; do etcdctl put api/$key 1 --lease=${LEASE}; done",
+    "etcdctl lease grant 30 && for key in addr load; do etcdctl put api/$key --ignore-value --lease=${LEASE}; done",
     "OK",
   );
   await user.page.locator(".task-goals [data-met=true]").waitFor();
