@@ -47,7 +47,7 @@ test("guide: a reload while a tour stage plays keeps the user's commands", async
   await user.leave();
 });
 
-test("guide: a double click on the main button goes on by one screen", async ({ browser, appUrl }) => {
+test("guide: a double click on the main button advances one screen", async ({ browser, appUrl }) => {
   const user = await Student.open(browser, appUrl);
   await user.byTestId("tour-button").dblclick();
   await user.atStage(1);

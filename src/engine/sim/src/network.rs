@@ -18,7 +18,7 @@ pub enum Payload {
 
 impl Payload {
     /// Whether the payload travels on the members' long-lived stream. Snapshots and lease requests use
-    /// HTTP requests of their own.
+    /// separate HTTP requests.
     pub(super) fn uses_stream(&self) -> bool {
         matches!(self, Self::Raft(messages) if messages.iter().all(|(_, state)| state.is_none()))
     }

@@ -1,6 +1,6 @@
 //! Runs several fragments on one heap.
 //!
-//! Each fragment is a job of its own. A goroutine belongs to the fragment that started it, and runs only
+//! Each fragment is a separate job. A goroutine belongs to the fragment that started it, and runs only
 //! in that fragment's batches, so that its output and requests go to the right job. If a fragment ends
 //! while one of its goroutines is blocked, the next fragment that can run the goroutine adopts it.
 

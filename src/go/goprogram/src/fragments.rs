@@ -15,9 +15,9 @@ pub(super) struct SharedFragments {
     /// All that have compiled. A fragment's number is its position here, counting from 1.
     pub(super) sources: Arc<Vec<Fragment>>,
     pub(super) machine: Arc<dyn Program>,
-    /// The numbers of those that have a job.
+    /// The numbers of the fragments that have a running job.
     pub(super) running: Vec<u32>,
-    /// The numbers of those whose job was killed, until the machine has been told.
+    /// The numbers of the killed fragments that the machine has not been notified of yet.
     pub(super) stopped: Vec<u32>,
     /// The numbers of those that another fragment has given work.
     pub(super) woken: Vec<u32>,

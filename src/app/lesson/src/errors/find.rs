@@ -19,7 +19,7 @@ pub struct ErrorMatch<'a> {
 /// Words that prefix many errors and so do not help to tell them apart.
 const NOISE_WORDS: [&str; 6] = ["etcdserver", "mvcc", "error", "rpc", "code", "desc"];
 
-/// Text that tells a pasted error from a question.
+/// Substrings that identify a search query as a pasted error.
 const ERROR_MARKERS: [&str; 17] = [
     "etcdserver:",
     "etcdclient:",

@@ -89,7 +89,7 @@ impl Input {
         )
     }
 
-    /// Returns whether *Undo* takes this input back as a step of its own.
+    /// Returns whether this input is a separate step for *Undo*.
     pub const fn is_undo_step(&self) -> bool {
         self.is_command() || self.is_stop()
     }

@@ -129,7 +129,7 @@ impl Parser<'_> {
     }
 }
 
-/// Creates an expression that has no source text of its own.
+/// Creates an expression that does not appear in the source.
 pub(crate) const fn generated_expr(kind: ExprKind, pos: Pos, next_id: &mut u32) -> Expr {
     *next_id += 1;
     let id = *next_id - 1;

@@ -150,7 +150,7 @@ impl Interpreter {
         jobs.filter_map(|job| job.go_fragment()?.spec().fragment_number())
     }
 
-    /// Whether the command line is typed Go that goes on in the background.
+    /// Whether the command line is a typed Go fragment that keeps running in the background.
     pub fn is_detached(&self) -> bool {
         self.foreground_jobs()
             .filter_map(Job::go_fragment)
