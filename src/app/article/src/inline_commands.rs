@@ -26,7 +26,7 @@ fn find_flag_error(command: &str, release: Release) -> Option<String> {
         .map(|word| command[word].replace(['"', '\''], ""));
     let words: Vec<Vec<u8>> = words.map(String::into_bytes).collect();
     let (found, arguments) = tree::find(Program::ctl(release), &words).ok()?;
-    let error = Flags::parse(&found.all_flags(), &arguments).err()?;
+    let error = Flags::parse(found.all_flags(), &arguments).err()?;
     // `etcdctl get --rev` only names a flag.
     (!error.contains("needs an argument") && !command.contains('$')).then_some(error)
 }

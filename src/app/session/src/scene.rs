@@ -12,7 +12,7 @@ use crate::{
     event_log::{Delivery, Observation, Observer, Source},
     inputs::external::{ExternalClient, ExternalJob},
     kubelet::Kubelet,
-    model::EntryRequest,
+    model::{EntryRequest, ParsedCommand},
     requests::{
         exchange::{Exchanges, StartedProgram, request_number},
         outcomes::Outcomes,
@@ -23,7 +23,7 @@ use crate::{
         shell::{self, FIRST_SHELL, RunningCommand, Shell, Submission},
         transcript::{Transcript, Written},
     },
-    view::{CommandSummary, FaultEvent, Line, LineKind, Waiting},
+    view::{CommandOutcome, CommandSummary, FaultEvent, Line, LineKind, OutputRole, Waiting},
 };
 use ctl::job::{Effect, Event, Output, YIELD_INTERVAL};
 use etcd::tls::NODE;
@@ -137,6 +137,8 @@ pub(super) struct CommandRecord {
     pub(super) line: u64,
     /// The text of the command line, truncated to `COMMAND_RECORD_CHARS_MAX` characters.
     pub(super) text: String,
+    /// What the parser understood of the first [`COMMAND_RECORD_PARSED_BYTES_MAX`] bytes.
+    pub(super) parsed: Arc<ParsedCommand>,
     pub(super) submission: Submission,
     /// Whether the line was typed into a Go shell.
     pub(super) is_go: bool,
@@ -152,6 +154,9 @@ pub(super) const CLOSED_TRANSCRIPTS_MAX: usize = 16;
 
 /// The maximum number of characters of a command line that a command record stores.
 pub(super) const COMMAND_RECORD_CHARS_MAX: usize = 200;
+
+/// The maximum number of bytes of a command line that are parsed for its record.
+pub(super) const COMMAND_RECORD_PARSED_BYTES_MAX: usize = 1_000;
 
 impl Scene {
     pub(super) fn new(settings: Config) -> Self {
@@ -349,6 +354,7 @@ impl Scene {
         let Some(running) = &mut shell.running else {
             return;
         };
+        running.track_failure(&event);
         let watch_events = shell::watch_event_revisions_and_line_counts(&event);
         crate::terminal::script_context::update_script(&mut running.program, &self.world);
         let effects = running.program.step(event, &mut self.files);
@@ -529,13 +535,26 @@ impl Scene {
             } => self
                 .world
                 .send_redis_command((owner, number), &address, args),
-            Effect::Print { to, text } => {
+            Effect::Print {
+                to,
+                text,
+                mut roles,
+            } => {
+                if running.prints_go_help {
+                    roles = OutputRole::Help.covering(text.len());
+                }
+                if roles
+                    .iter()
+                    .any(|(_, role)| *role == OutputRole::UsageError)
+                {
+                    running.failure = Some(CommandOutcome::Rejected);
+                }
                 let kind = match to {
                     Output::Out => LineKind::Out,
                     Output::Err => LineKind::Err,
                 };
                 self.write_transcript(shell_index, |transcript, now| {
-                    transcript.print(now, kind, &text);
+                    transcript.print(now, kind, &text, &roles);
                 });
                 if let Some(running) = &mut self.shell_mut(shell_index).running {
                     running.output.append(kind, text);
@@ -549,7 +568,10 @@ impl Scene {
             Effect::NotFound { name, print } => {
                 self.report_missing_program(shell_index, &name, print);
             }
-            Effect::Begins(args) => self.record_program_start(shell_index, args),
+            Effect::Begins(args) => {
+                running.failure = None;
+                self.record_program_start(shell_index, args);
+            }
             // The shell interpreter handles these itself: it supplies input and starts subcommands.
             Effect::Read | Effect::Command { .. } => {}
             Effect::Exit { .. } => unreachable!("the caller ends a program"),

@@ -8,7 +8,7 @@ use session::{
     Pairing, Session,
     model::{CommandOutput, ConsoleEntry, ConsoleQuery, EntryContent, JobKind, OutputRow},
     play::narration::Event,
-    view::{Line, LineKind},
+    view::{Line, LineKind, OutputRole},
 };
 use units::{Map, Micros, Set};
 
@@ -65,8 +65,8 @@ impl Item {
                 continue;
             };
             // The client's log has timestamps, and the number of renewals depends only on the time.
-            let is_log = line.kind == LineKind::Err && line.text.starts_with("{\"level\":");
-            let is_renewal = line.text.contains(" keepalived with TTL(")
+            let is_log = line.role == OutputRole::ClientLog;
+            let is_renewal = line.role == OutputRole::Renewal
                 && self.lines.last().is_some_and(|last| last.text == line.text);
             match (&mut self.title, line.kind) {
                 (Title::Command(text), LineKind::Input) => text.extend(["\n", &line.text]),
@@ -87,13 +87,11 @@ impl Item {
         {
             self.acquired_at = output.last_printed_at;
         }
-        // A fault takes effect at once, and has no summary.
-        let fault_exit = output.command.text.starts_with("sim ").then_some(0);
         self.exit = output
             .command
             .did
             .as_ref()
-            .map_or(self.exit.or(fault_exit), |did| did.exit);
+            .map_or(self.exit, |did| did.exit);
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use session::model::{ParsedCommand, Program};
 use units::sentences;
 
 /// The number of other members that are suggested as the target of a fault.
@@ -25,98 +26,61 @@ pub struct Suggestion {
     pub text: String,
 }
 
-/// Returns the range of each word. Returns `None` unless the text is one simple command.
-fn word_ranges(text: &str) -> Option<Vec<Range<usize>>> {
-    let (mut words, mut start, mut quote, mut is_escaped) = (Vec::new(), None, None, false);
-    for (at, character) in text.char_indices() {
-        match (character, quote) {
-            _ if std::mem::take(&mut is_escaped) => {}
-            ('\\', None | Some('"')) => is_escaped = true,
-            (_, Some(open)) => quote = (character != open).then_some(open),
-            ('"' | '\'', None) => quote = Some(character),
-            ('\n' | ';' | '|' | '&' | '<' | '>' | '(' | '`' | '#', None) => return None,
-            (' ' | '\t', None) => {
-                words.extend(start.take().map(|start| start..at));
-                continue;
-            }
-            _ => {}
-        }
-        start.get_or_insert(at);
-    }
-    words.extend(start.map(|start| start..text.len()));
-    Some(words)
-}
-
-/// `members` has the names of the cluster's members.
+/// `members` has the names of the cluster's members. A line with several commands gets no suggestions.
 pub fn suggestions(command: &str, members: &[String]) -> Vec<Suggestion> {
-    let ranges = word_ranges(command).unwrap_or_default();
-    let words: Vec<&str> = ranges.iter().map(|range| &command[range.clone()]).collect();
+    let parsed = ParsedCommand::new(command);
+    let Some(invocation) = parsed.simple() else {
+        return Vec::new();
+    };
     let replace = |label, range: Range<usize>, new: &str| Suggestion {
         label,
         text: format!("{}{new}{}", &command[..range.start], &command[range.end..]),
     };
     let mut found = Vec::new();
-    let flags = words
-        .iter()
-        .take_while(|word| **word != "--")
-        .enumerate()
-        .skip(1);
-    for (index, word) in flags {
-        let (flag, has_value) = word
-            .split_once('=')
-            .map_or((*word, false), |(flag, _)| (flag, true));
-        let last = match flag {
-            "--lease" | "--consistency" | "--rev" => index + usize::from(!has_value),
-            "--prefix" | "--ignore-lease" => index,
+    for flag in &invocation.flags {
+        let label = match flag.name {
+            "lease" => SuggestionLabel::WithoutLease,
+            "consistency" | "rev" | "prefix" | "ignore-lease" => {
+                SuggestionLabel::Without(format!("--{}", flag.name))
+            }
             _ => continue,
         };
-        let label = if flag == "--lease" {
-            SuggestionLabel::WithoutLease
-        } else {
-            SuggestionLabel::Without(flag.to_owned())
-        };
-        found.extend(
-            ranges
-                .get(last)
-                .map(|last| replace(label, ranges[index - 1].end..last.end, "")),
-        );
+        let start = command[..flag.range.start]
+            .trim_end_matches([' ', '\t'])
+            .len();
+        found.push(replace(label, start..flag.range.end, ""));
     }
-    let operands = (0..words.len()).filter(|index| {
-        !words[*index].starts_with('-') && (*index, words[*index]) != (0, "etcdctl")
-    });
-    let operands: Vec<usize> = operands.collect();
-    match operands
-        .iter()
-        .map(|index| words[*index])
-        .collect::<Vec<_>>()[..]
-    {
-        ["lease", "grant", ttl] if let Ok(ttl @ 1..100_000) = ttl.parse::<u64>() => {
+    match (
+        invocation.program,
+        invocation.verb.as_deref(),
+        &invocation.operands[..],
+    ) {
+        (Program::Etcdctl, Some("lease grant"), [operand])
+            if let Ok(ttl @ 1..100_000) = command[operand.clone()].parse::<u64>() =>
+        {
             let others = [ttl / 2, ttl * 3].into_iter().filter(|other| *other >= 2);
             found.extend(others.map(|other| {
                 replace(
                     SuggestionLabel::Ttl(other),
-                    ranges[operands[2]].clone(),
+                    operand.clone(),
                     &other.to_string(),
                 )
             }));
         }
-        ["get", ..]
-            if !words
-                .iter()
-                .any(|word| word.starts_with("--consistency") || *word == "--") =>
-        {
+        (Program::Etcdctl, Some("get"), _) if !invocation.has_flag("consistency") => {
+            let end = invocation.flags_end;
             found.push(replace(
                 SuggestionLabel::Serializable,
-                command.len()..command.len(),
+                end..end,
                 " --consistency=s",
             ));
         }
-        [
-            "sim",
-            verb @ ("kill" | "stop" | "isolate" | "freeze"),
-            member,
-        ] => {
-            let other_verb = if verb == "kill" { "isolate" } else { "kill" };
+        (Program::Sim, Some(verb @ ("kill" | "stop" | "isolate" | "freeze")), [operand]) => {
+            let member = &command[operand.clone()];
+            let other_verb = match verb {
+                "kill" => "isolate",
+                _ => "kill",
+            };
             let others = members
                 .iter()
                 .filter(|other| *other != member)

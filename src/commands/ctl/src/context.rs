@@ -7,7 +7,7 @@ use etcd::{api, tls};
 use units::{ClientConn, Files, Micros, Pings, Release, Rng, Set};
 
 use super::balancer::Balancer;
-use super::job::{Effect, Output};
+use super::job::{Effect, Output, OutputRole};
 use super::login::Login;
 use super::note::Note;
 use super::print::Printer;
@@ -62,20 +62,6 @@ impl Failure {
             lines: format!("panic: {text}\n"),
         }
     }
-
-    /// Creates the failure with the fatal log line that etcdctl prints when a flag and its
-    /// environment variable are both set.
-    pub(crate) fn env_conflict(variable: &str) -> Self {
-        let lines = format!(
-            "{{\"level\":\"fatal\",\"msg\":\"conflicting environment variable is shadowed by \
-             corresponding command-line flag (either unset environment variable or disable \
-             flag))\",\"environment-variable\":\"{variable}\"}}\n"
-        );
-        Self {
-            code: Self::ERROR,
-            lines,
-        }
-    }
 }
 
 /// The state of a running command, and its interface for requesting I/O as effects.
@@ -125,7 +111,6 @@ pub struct JobContext {
     pub(crate) effects: Vec<Effect>,
     pub(crate) balancer: Balancer,
     pub(crate) has_endpoints_flag: bool,
-    pub(crate) has_printed_help: bool,
     last_id: u32,
     streams: Set<u32>,
 }
@@ -195,16 +180,17 @@ impl JobContext {
     }
 
     pub fn write_stdout(&mut self, text: impl Into<Vec<u8>>) {
-        self.print(Output::Out, text.into());
+        self.write(Output::Out, OutputRole::Plain, text);
     }
 
     pub fn write_stderr(&mut self, text: impl Into<Vec<u8>>) {
-        self.print(Output::Err, text.into());
+        self.write(Output::Err, OutputRole::Plain, text);
     }
 
-    fn print(&mut self, to: Output, text: Vec<u8>) {
+    pub fn write(&mut self, to: Output, role: OutputRole, text: impl Into<Vec<u8>>) {
+        let text = text.into();
         if !text.is_empty() {
-            self.push_effect(Effect::Print { to, text });
+            self.push_effect(Effect::print(to, role, text));
         }
     }
 
@@ -281,10 +267,6 @@ impl JobContext {
     /// Returns whether the command line has `--endpoints`. The environment variable does not count.
     pub const fn has_endpoints_flag(&self) -> bool {
         self.has_endpoints_flag
-    }
-
-    pub const fn has_printed_help(&self) -> bool {
-        self.has_printed_help
     }
 
     /// Returns the command's endpoints as they are dialed, in the order in which to try them.

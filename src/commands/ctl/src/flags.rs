@@ -62,6 +62,30 @@ pub struct Flag {
     pub(crate) required: bool,
 }
 
+impl Flag {
+    /// Returns the flags of `table` that one argument sets, and whether the next argument is the
+    /// value of the last one. Unlike [`Flags::parse`], it accepts any value and skips unknown flags.
+    pub fn find_in_arg<'a>(table: &'a [Self], arg: &[u8]) -> (Vec<&'a Self>, bool) {
+        if let Some(long) = arg.strip_prefix(b"--") {
+            let name = long.split(|byte| *byte == b'=').next().unwrap_or_default();
+            let flag = table.iter().find(|flag| flag.long.as_bytes() == name);
+            let takes_value = flag.is_some_and(|flag| flag.kind != FlagKind::Bool);
+            return (Vec::from_iter(flag), takes_value && name == long);
+        }
+        let mut found = Vec::new();
+        for (index, letter) in arg.iter().enumerate().skip(1) {
+            let Some(flag) = table.iter().find(|flag| flag.short == Some(*letter)) else {
+                break;
+            };
+            found.push(flag);
+            if flag.kind != FlagKind::Bool {
+                return (found, index + 1 == arg.len());
+            }
+        }
+        (found, false)
+    }
+}
+
 /// The parsed value of a flag.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Value {

@@ -6,6 +6,7 @@ use units::{Micros, Release};
 use super::balancer::Balancer;
 use super::context::{Failure, JobContext};
 use super::flags::{Flag, Flags, Value};
+use super::job::{Output, OutputRole};
 use super::login::Credentials;
 use super::note::Note;
 use super::print::{Format, Printer};
@@ -59,7 +60,7 @@ impl Invocation {
     }
 
     /// Sets inherited flags from their `ETCDCTL_` environment variables. If a flag and its variable
-    /// are both set, fails and shows `note`.
+    /// are both set, prints a fatal log line, fails and shows `note`.
     fn apply_env_vars(&mut self, context: &mut JobContext, note: Note) -> Result<(), Failure> {
         for flag in self.inherited {
             let mut variables = self.environment.iter();
@@ -70,7 +71,13 @@ impl Invocation {
             };
             if self.flags.changed(flag.long) {
                 context.note_on_exit(note);
-                return Err(Failure::env_conflict(name));
+                let line = format!(
+                    "{{\"level\":\"fatal\",\"msg\":\"conflicting environment variable is shadowed by \
+                     corresponding command-line flag (either unset environment variable or disable \
+                     flag))\",\"environment-variable\":\"{name}\"}}\n"
+                );
+                context.write(Output::Err, OutputRole::ClientLog, line);
+                return Err(Failure::silent(Failure::ERROR));
             }
             if !value.is_empty() {
                 self.flags.set_from_env_var(flag, value.as_bytes());

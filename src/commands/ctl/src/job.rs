@@ -6,7 +6,7 @@
 //! runner responds to each `Call` with one `Response`, to each `Open` with `Message`s and at most
 //! one `Closed`, and to each `Timer` with one `Timer`.
 
-use std::sync::Arc;
+use std::{ops::Range, sync::Arc};
 
 use super::note::Note;
 use etcd::{api, tls};
@@ -141,6 +141,31 @@ pub enum Output {
     Err,
 }
 
+/// What a piece of output is for. It has no effect on the stream that the output is written to.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum OutputRole {
+    #[default]
+    Plain,
+    /// A JSON line from the log of etcd's client library.
+    ClientLog,
+    /// The confirmation that `lease keep-alive` prints for each renewal.
+    Renewal,
+    /// Help or usage text.
+    Help,
+    /// The error for a command line that the program cannot parse. Usage text may follow it.
+    UsageError,
+}
+
+/// The byte ranges of a write that are not [`OutputRole::Plain`], in order, each with its role.
+pub type OutputRoles = Vec<(Range<usize>, OutputRole)>;
+
+impl OutputRole {
+    /// Returns the roles of a write of `len` bytes that all have this role.
+    pub fn covering(self, len: usize) -> OutputRoles {
+        Vec::from_iter((self != Self::Plain).then_some((0..len, self)))
+    }
+}
+
 /// An action that a running command asks its runner to perform.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Effect {
@@ -227,6 +252,7 @@ pub enum Effect {
         to: Output,
         /// The bytes to write, including any newline.
         text: Vec<u8>,
+        roles: OutputRoles,
     },
     /// Reports which source line of a program started the call or stream with ID `number`.
     Asked { number: u32, line: u32 },
@@ -252,6 +278,12 @@ pub enum Effect {
 const REPORTED_ARGS_BYTES_MAX: usize = 4_096;
 
 impl Effect {
+    /// Returns the effect that writes `text`, all of which has the same role.
+    pub fn print(to: Output, role: OutputRole, text: Vec<u8>) -> Self {
+        let roles = role.covering(text.len());
+        Self::Print { to, text, roles }
+    }
+
     /// Returns the effect that reports a program starting with these arguments, or `None` if the
     /// arguments exceed `REPORTED_ARGS_BYTES_MAX` bytes.
     pub fn program_started(args: &[Vec<u8>]) -> Option<Self> {

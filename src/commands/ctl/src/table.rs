@@ -304,7 +304,8 @@ impl Command {
     pub(crate) fn parse_info(self) -> &'static ParseInfo {
         let entry = &self.program.entries()[self.index];
         entry.parse_info.get_or_init(|| {
-            let (all, mut lookup_flags) = (self.all_flags(), self.own_and_inherited_flags());
+            let mut lookup_flags = self.own_and_inherited_flags();
+            let all = [&lookup_flags[..], &[HELP]].concat();
             let is_root = self.program.is_ctl() && self.path.is_empty();
             if is_root && Quirks::for_release(self.program.release).registers_help_early {
                 lookup_flags.push(HELP);
@@ -321,10 +322,8 @@ impl Command {
     }
 
     /// Returns all flags that the command accepts: its own, inherited ones and `--help`.
-    pub fn all_flags(self) -> Vec<Flag> {
-        let mut flags = self.own_and_inherited_flags();
-        flags.push(HELP);
-        flags
+    pub fn all_flags(self) -> &'static [Flag] {
+        &self.parse_info().all_flags
     }
 
     /// Returns the lines of the command's long description.

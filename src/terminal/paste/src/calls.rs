@@ -118,7 +118,7 @@ impl Invocation<'_> {
     /// Returns the flag of the etcdctl command that a word such as `--rev=5` or `-w` names.
     pub(super) fn find_flag(&self, word: &str) -> Option<Flag> {
         let name = word.split('=').next()?;
-        let mut flags = self.command.as_ref()?.0.all_flags().into_iter();
+        let mut flags = self.command.as_ref()?.0.all_flags().iter().copied();
         flags.find(|flag| match name.as_bytes() {
             [b'-', b'-', long @ ..] => flag.long.as_bytes() == long,
             [b'-', short] => flag.short == Some(*short),

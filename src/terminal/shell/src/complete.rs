@@ -182,7 +182,7 @@ fn complete_etcd_word(
         return complete_subcommand(topic, word);
     }
     let flags = command.all_flags();
-    let state = ArgumentState::from_args(&flags, &rest);
+    let state = ArgumentState::from_args(flags, &rest);
     if let Some(flag) = state.pending_flag {
         return complete_value(flag.takes, "", word, source);
     }
@@ -193,7 +193,7 @@ fn complete_etcd_word(
         });
     }
     if word.starts_with('-') && !state.flags_ended {
-        return complete_flag(command, &flags, word, &state.given_flags);
+        return complete_flag(command, flags, word, &state.given_flags);
     }
     let mut picks = complete_subcommand(command, word);
     if let [only] = picks.as_slice()
@@ -566,7 +566,7 @@ mod tests {
                     .find(|known| known.long == flag)
                     .expect("a completed flag is in the flag table");
                 let word = format!("{}{}", item.text, if item.open { flag.default } else { "" });
-                let parsed = Flags::parse(&all, &[word.into_bytes()]);
+                let parsed = Flags::parse(all, &[word.into_bytes()]);
                 assert!(
                     parsed.is_ok_and(|parsed| parsed.changed(flag.long)),
                     "{line}"

@@ -12,6 +12,7 @@ mod fill;
 pub mod grammar;
 mod interpreter;
 mod known;
+mod parsed_command;
 mod reader;
 mod redis;
 mod sleep;
@@ -26,6 +27,7 @@ pub use interpreter::{
     ShellNotice, SimCommandResult, StartOptions,
 };
 pub use known::{is_known_command, is_kubernetes_node_program};
+pub use parsed_command::{FlagUse, Invocation, ParsedCommand, Program};
 pub use variables::Variable;
 
 use ctl::{

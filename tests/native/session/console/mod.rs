@@ -5,6 +5,7 @@ mod folding;
 mod jobs;
 mod members;
 mod origins;
+mod records;
 mod replay;
 
 use session::{

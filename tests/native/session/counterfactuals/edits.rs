@@ -301,6 +301,11 @@ fn suggestions_change_flags_and_never_values() {
         texts("get 键 --prefix"),
         ["get 键", "get 键 --prefix --consistency=s"]
     );
+    assert_eq!(
+        texts("etcdctl --endpoints 127.0.0.1:2379 get k"),
+        ["etcdctl --endpoints 127.0.0.1:2379 get k --consistency=s"]
+    );
+    assert_eq!(texts("get -- --rev"), ["get --consistency=s -- --rev"]);
     assert_eq!(texts("sim kill a"), ["sim kill b", "sim isolate a"]);
     assert_eq!(texts("get a | wc -l"), [""; 0]);
 }

@@ -11,7 +11,7 @@ use crate::{
     },
     task,
     terminal::shell::RunningCommand,
-    view::{Line, LineKind, RequestKey},
+    view::{Line, LineKind, OutputRole, RequestKey},
 };
 
 /// Longer output is always folded.
@@ -38,12 +38,8 @@ fn is_short(output: &Output) -> bool {
 
 /// Help and usage messages are printed in order to be read, so they are not folded.
 fn is_help(output: &Output) -> bool {
-    let lines = output.chunks.iter().flat_map(|chunk| chunk.lines.iter());
-    is_short(output)
-        && (output.chunks.iter().any(|chunk| chunk.is_help)
-            || lines.take(2).any(|printed| {
-                printed.line.text.eq_ignore_ascii_case("usage:") || printed.line.text == "NAME:"
-            }))
+    let mut lines = output.chunks.iter().flat_map(|chunk| chunk.lines.iter());
+    is_short(output) && lines.any(|printed| printed.line.role == OutputRole::Help)
 }
 
 impl Session {
@@ -273,6 +269,7 @@ impl Session {
                 did: ended.or_else(so_far).map(Box::new),
                 ..output.typed.as_deref().cloned().unwrap_or_else(abridged)
             },
+            parsed: Arc::clone(&record.parsed),
             is_go: record.is_go,
             is_start: output.typed.is_some(),
             is_pasted: record.submission.has_other_commands,

@@ -7,7 +7,10 @@ use crate::{
         MemberLog, leader_index, message::message_view, raft, write_outcome::entries_dropped_by,
     },
     terminal::shell::Shell,
-    view::{ClientActor, ClientContent, ClientMessage, DroppedEntry, MessageKind, Traffic},
+    view::{
+        ClientActor, ClientContent, ClientMessage, CommandOutcome, DroppedEntry, MessageKind,
+        Traffic,
+    },
 };
 use ctl::job::Signal;
 use etcd::api::{EventType, Request, StreamRequest, StreamResponse};
@@ -41,9 +44,7 @@ impl Session {
                 is_busy: client.busy,
                 is_interrupted: !client.busy
                     && shell.last_exit_code() == Signal::Interrupt.exit_code(),
-                has_timed_out: !client.busy
-                    && shell.last_exit_code() != 0
-                    && self.did_last_command_time_out(&shell.name),
+                has_timed_out: !client.busy && shell.last_outcome == Some(CommandOutcome::TimedOut),
                 messages: messages.collect(),
             }
         };
@@ -94,13 +95,6 @@ impl Session {
             .find(is_up)
             .or(members().next())
             .filter(|_| exchange.sender.has_endpoints_flag || exchange.sender.is_go_program)
-    }
-
-    fn did_last_command_time_out(&self, shell: &str) -> bool {
-        let is_timeout =
-            |stderr: &[u8]| String::from_utf8_lossy(stderr).contains("deadline exceeded");
-        self.output(shell)
-            .is_some_and(|report| is_timeout(&report.stderr))
     }
 
     pub fn traffic(&self) -> Traffic {

@@ -171,7 +171,15 @@ impl EventLog {
                 let origin = Origin::of_input(Some(pending.source.command.submission.input));
                 self.push(at, Body::Output(Output::new(at, pending)), origin);
             }
-            None => {}
+            // A command that ends silently, as a fault does, has its exit status in its latest entry.
+            None => {
+                if let Some(summary) = pending.end
+                    && let Some(index) = self.find_recent(|entry| entry.is_output_of(run), |_| true)
+                    && let Body::Output(output) = &mut self.entries[index].body
+                {
+                    output.end.get_or_insert((at, summary));
+                }
+            }
         }
     }
 

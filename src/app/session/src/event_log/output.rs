@@ -67,7 +67,6 @@ pub(crate) struct PendingOutput {
     pub(crate) typed: Option<Arc<Line>>,
     pub(crate) delivery: Delivery,
     pub(crate) end: Option<CommandSummary>,
-    is_help: bool,
     lines: Vec<PrintedLine>,
     is_open: bool,
 }
@@ -81,7 +80,6 @@ impl PendingOutput {
             end: None,
             lines: Vec::new(),
             is_open: false,
-            is_help: false,
         }
     }
 
@@ -103,7 +101,6 @@ impl PendingOutput {
             );
         }
         self.is_open = written.is_open;
-        self.is_help |= written.is_help;
     }
 
     pub(super) fn role(&self) -> Role {
@@ -152,7 +149,6 @@ pub(crate) struct Chunk {
     pub(crate) first_equal: usize,
     /// The number of lines that the entry has up to and including this chunk.
     pub(crate) lines_so_far: u64,
-    pub(crate) is_help: bool,
     bytes_so_far: usize,
     is_open: bool,
 }
@@ -245,7 +241,6 @@ impl Output {
             lines,
             first_equal,
             lines_so_far,
-            is_help: pending.is_help,
             bytes_so_far,
             is_open,
         });

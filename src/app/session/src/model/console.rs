@@ -5,13 +5,13 @@ use std::sync::Arc;
 use bytes::Bytes;
 use etcd::api::Rpc;
 
-use super::JobKind;
+use super::{JobKind, ParsedCommand};
 use units::Micros;
 
 use crate::{
     Position,
     play::narration::Event,
-    view::{FaultEvent, Line, RequestKey},
+    view::{CommandOutcome, FaultEvent, Line, RequestKey},
 };
 
 /// The part of the transcript to return.
@@ -93,6 +93,8 @@ pub struct CommandOutput {
     /// The command line. Its `did` is set if the command ends in this entry, or still runs and this is
     /// its newest entry in the query.
     pub command: Line,
+    /// What the parser understood of the command line, without its here-documents.
+    pub parsed: Arc<ParsedCommand>,
     pub is_go: bool,
     /// Whether the command was typed in this entry.
     pub is_start: bool,
@@ -110,6 +112,13 @@ pub struct CommandOutput {
     pub later_rows: Vec<OutputRow>,
     /// The comparisons that made a transaction take its else branch.
     pub failed_comparisons: Vec<Comparison>,
+}
+
+impl CommandOutput {
+    /// Returns how the command ended, if it ends in this entry.
+    pub fn outcome(&self) -> Option<CommandOutcome> {
+        self.command.did.as_ref()?.outcome
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -6,6 +6,7 @@ mod marks;
 mod store;
 
 pub use crate::analysis::comparisons::has_written;
+pub use ::shell::{FlagUse, Invocation, ParsedCommand, Program};
 pub use console::{
     CommandOutput, Comparison, Console, ConsoleEntry, ConsoleQuery, EntryContent, EntryRequest,
     OutputRow,

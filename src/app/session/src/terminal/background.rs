@@ -125,8 +125,11 @@ impl Scene {
                     job.program.receive_pipe_write(&write, files)
                 });
             } else {
-                let (to, text) = (Output::Err, b"bash: write error: Broken pipe\n".to_vec());
-                self.apply_effect(shell_index, Effect::Print { to, text });
+                let text = b"bash: write error: Broken pipe\n".to_vec();
+                self.apply_effect(
+                    shell_index,
+                    Effect::print(Output::Err, crate::view::OutputRole::Plain, text),
+                );
             }
         }
     }

@@ -9,8 +9,9 @@ use crate::{
     scene::{Scene, TimelineEvent},
     script::result_checksum,
     terminal::command_output::CommandOutput,
-    view::CommandSummary,
+    view::{CommandOutcome, CommandSummary},
 };
+use ctl::job::Signal;
 use sim::Owner;
 use units::Micros;
 
@@ -23,6 +24,22 @@ pub(crate) struct EndedCommand {
     pub(crate) source: Source,
     pub(crate) printed: CommandOutput,
     pub(crate) code: i32,
+    /// What went wrong, if that is known. It counts only if the exit code is not 0.
+    pub(crate) failure: Option<CommandOutcome>,
+}
+
+impl EndedCommand {
+    fn outcome(&self) -> CommandOutcome {
+        let signals = [Signal::Interrupt, Signal::Terminate, Signal::Kill];
+        match self.code {
+            0 => CommandOutcome::Succeeded,
+            code if signals.map(Signal::exit_code).contains(&code) => CommandOutcome::Signaled,
+            _ if let Some(failure) = self.failure => failure,
+            // The shell cannot execute or find the program, or etcdctl got bad arguments.
+            126..=128 => CommandOutcome::Rejected,
+            _ => CommandOutcome::Failed,
+        }
+    }
 }
 
 impl Scene {
@@ -40,6 +57,7 @@ impl Scene {
             },
             printed: std::mem::take(&mut running.output),
             code: exit_code,
+            failure: running.failure,
         };
         self.finish_foreground_command(shell_index, running, exit_code);
         self.record_command_end(shell_index, ended, effects);
@@ -78,14 +96,17 @@ impl Scene {
         ended: EndedCommand,
         did: CommandSummary,
     ) {
+        let outcome = Some(ended.outcome());
         let EndedCommand {
             source,
             printed,
             code: exit_code,
+            ..
         } = ended;
         let (run, line) = (source.command.run, source.command.line);
         let did = CommandSummary {
             exit: Some(exit_code),
+            outcome,
             ..did
         };
         self.timeline_events.push(TimelineEvent::Ended(source, did));
@@ -94,6 +115,7 @@ impl Scene {
             shell.mark_proposal_in_flight(run, line);
         }
         shell.transcript.set_command_summary(line, did);
+        shell.last_outcome = outcome;
         shell.last = Some((run, printed, exit_code));
         if let Some(report) = shell.report_of(run) {
             self.timeline_events

@@ -9,17 +9,20 @@ use crate::{
     commands::{self, CommandError, CompleteCommand, Notice, SimCommand, WaitCondition},
     event_log::Source,
     kubelet::NodeCommandError,
-    scene::{COMMAND_RECORD_CHARS_MAX, COMMAND_RECORDS_MAX, CommandRecord, Scene, TimelineEvent},
+    scene::{
+        COMMAND_RECORD_CHARS_MAX, COMMAND_RECORD_PARSED_BYTES_MAX, COMMAND_RECORDS_MAX,
+        CommandRecord, Scene, TimelineEvent,
+    },
     terminal::{
         command_end::EndedCommand,
         command_output::CommandOutput,
         shell::{self, CommandSource, PENDING_MAX, QueuedCommand, RunningCommand, Submission},
         transcript::Transcript,
     },
-    view::{CommandSummary, Diagnostic, LineKind, ShellKind, ShellState},
+    view::{CommandOutcome, CommandSummary, Diagnostic, LineKind, ShellKind, ShellState},
 };
 use ::shell::{
-    Interpreter, SimCommandResult, StartOptions,
+    Interpreter, ParsedCommand, SimCommandResult, StartOptions,
     grammar::{Code, CommandWarning},
 };
 use ctl::job::{Effect, Launch};
@@ -183,7 +186,7 @@ impl Scene {
         (run, submission): (u64, Submission),
         typed: &CompleteCommand,
     ) -> CommandLocation {
-        let now = self.world.now();
+        let (now, release) = (self.world.now(), self.release());
         let shell = self.shell_mut(shell_index);
         shell.memory.line += shell.last_line_count;
         (shell.rejected_line, shell.missing_program, shell.quit) = (None, None, false);
@@ -201,6 +204,11 @@ impl Scene {
             shell: shell.name.clone(),
             line,
             text: text.chars().take(COMMAND_RECORD_CHARS_MAX).collect(),
+            parsed: Arc::new(ParsedCommand::truncated(
+                commands::strip_prompt(commands),
+                release,
+                COMMAND_RECORD_PARSED_BYTES_MAX,
+            )),
             submission,
             is_go: shell.kind == ShellKind::Go,
         });
@@ -291,7 +299,7 @@ impl Scene {
         // Compiled code always ends with `Exit`, so a single op means that the line is empty.
         if code.ops.len() <= 1 {
             let status = shell.last_exit_code();
-            return self.end_command_line(location, CommandOutput::default(), status);
+            return self.end_command_line(location, CommandOutput::default(), status, None);
         }
         let program = code.programs.first();
         let should_record = program.is_none_or(|program| !commands::is_sim_command(program, text));
@@ -331,9 +339,10 @@ impl Scene {
         let running = RunningCommand {
             run,
             line,
-            is_help: record.is_go && super::shell_kinds::is_go_help_command(text),
+            prints_go_help: record.is_go && super::shell_kinds::is_go_help_command(text),
+            failure: None,
+            title: shell::tab_title_for(&record.parsed),
             record,
-            title: shell::tab_title_for(text),
             program,
             renewed_leases: Set::new(),
             foreign_addresses: units::Map::new(),
@@ -433,13 +442,13 @@ impl Scene {
                 }
         });
         let granted = match result {
+            Ok(text) if is_help => SimCommandResult::Help(text),
             Ok(text) => SimCommandResult::Said(text),
             Err(diagnostic) => self.refuse_sim_command(shell_index, &diagnostic, errors_shown),
         };
         let Some(mut running) = self.shell_mut(shell_index).running.take() else {
             return Vec::new();
         };
-        running.is_help |= is_help;
         let timer = awaited.and_then(|awaited| match awaited {
             WaitCondition::Leadership(_) => running.program.suspend_sim_command(),
             WaitCondition::ProcessExit(_) => running.program.defer_sim_command(),
@@ -472,6 +481,11 @@ impl Scene {
     ) -> SimCommandResult {
         if errors_shown {
             self.print_diagnostic(shell_index, diagnostic);
+        }
+        if let Diagnostic::Mistake(_) = diagnostic
+            && let Some(running) = &mut self.shell_mut(shell_index).running
+        {
+            running.failure = Some(CommandOutcome::Rejected);
         }
         SimCommandResult::Refused((!errors_shown).then(|| format!("{diagnostic}\n")))
     }
@@ -616,10 +630,17 @@ impl Scene {
         self.shell_mut(location.shell_index).rejected_line = Some(location.record.line);
         printed.append(LineKind::Err, format!("{diagnostic}\n").into_bytes());
         self.cancel_queued_lines(location.shell_index, exit_code_for(diagnostic));
-        self.end_command_line(location, printed, exit_code_for(diagnostic));
+        let failure = Some(CommandOutcome::Rejected);
+        self.end_command_line(location, printed, exit_code_for(diagnostic), failure);
     }
 
-    fn end_command_line(&mut self, location: &CommandLocation, printed: CommandOutput, code: i32) {
+    fn end_command_line(
+        &mut self,
+        location: &CommandLocation,
+        printed: CommandOutput,
+        code: i32,
+        failure: Option<CommandOutcome>,
+    ) {
         let done = EndedCommand {
             source: Source {
                 command: Arc::clone(&location.record),
@@ -627,6 +648,7 @@ impl Scene {
             },
             printed,
             code,
+            failure,
         };
         self.record_command_end(location.shell_index, done, CommandSummary::default());
     }

@@ -20,10 +20,7 @@ impl Scene {
     ) {
         let now = self.world.now();
         let transcript = &mut self.shell_mut(shell_index).transcript;
-        let ((), mut written) = transcript.capture(|transcript| write(transcript, now));
-        let running = self.shells[shell_index].running.as_ref();
-        written.is_help =
-            running.is_some_and(|running| running.is_help || running.program.has_printed_help());
+        let ((), written) = transcript.capture(|transcript| write(transcript, now));
         if let Some(source) = self.output_source(shell_index)
             && !written.lines.is_empty()
         {

@@ -8,12 +8,12 @@ use crate::{
     commands::{CommandError, CompleteCommand, PartialCommand},
     scene::CommandRecord,
     terminal::{command_output::CommandOutput, transcript::Transcript},
-    view::{ShellKind, ShellState},
+    view::{CommandOutcome, ShellKind, ShellState},
 };
 pub(crate) use ::shell::LEASE;
-use ::shell::{Interpreter, Memory, PipeWrite};
+use ::shell::{Interpreter, Memory, ParsedCommand, PipeWrite};
 use ctl::job::Event;
-use etcd::api::{KeyValue, Response, StreamResponse};
+use etcd::api::{Code, KeyValue, Response, StreamResponse};
 use sim::Notice;
 use units::{LeaseId, List, Micros, Set, StateHash};
 
@@ -77,8 +77,10 @@ pub(crate) enum CommandSource {
 pub(crate) struct RunningCommand {
     /// The command's run ID, which also identifies its requests and timers in the simulation.
     pub(crate) run: u64,
-    /// Whether the simulator itself has printed help for this command line.
-    pub(crate) is_help: bool,
+    /// Whether the command is a Go shell's `help`, all of whose output is help text.
+    pub(crate) prints_go_help: bool,
+    /// The latest error of the program that started last. It is the outcome if the command line fails.
+    pub(crate) failure: Option<CommandOutcome>,
     /// The ID of the transcript line that shows the command.
     pub(crate) line: u64,
     pub(crate) record: Arc<CommandRecord>,
@@ -94,6 +96,20 @@ pub(crate) struct RunningCommand {
 }
 
 impl RunningCommand {
+    /// Records the error of a failed call or stream.
+    pub(crate) fn track_failure(&mut self, event: &Event) {
+        if let Event::Response {
+            result: Err(error), ..
+        }
+        | Event::Closed { error, .. } = event
+        {
+            self.failure = Some(match error.code() {
+                Code::DeadlineExceeded => CommandOutcome::TimedOut,
+                code => CommandOutcome::RequestFailed(code),
+            });
+        }
+    }
+
     /// Updates the set of leases that the command keeps alive if the event is a keep-alive
     /// response.
     pub(crate) fn track_leases(&mut self, event: &Event) {
@@ -155,6 +171,7 @@ pub(crate) struct Shell {
     pub(crate) unsettled: List<(u64, u64)>,
     /// The run ID, output and exit code of the last finished command.
     pub(crate) last: Option<(u64, CommandOutput, i32)>,
+    pub(crate) last_outcome: Option<CommandOutcome>,
 }
 
 impl Shell {
@@ -355,13 +372,11 @@ pub fn notice_to_event(notice: Notice) -> Event {
     }
 }
 
-/// Returns the tab title for a command: its first line without the `etcdctl` prefix, truncated to
-/// 32 characters.
-pub(crate) fn tab_title_for(text: &str) -> String {
+/// Returns the tab title for a command: the first line of its short name, truncated to 32
+/// characters.
+pub(crate) fn tab_title_for(command: &ParsedCommand) -> String {
     const CHARS_MAX: usize = 32;
-    let text = text.trim();
-    let text = text.strip_prefix("etcdctl ").unwrap_or(text).trim_start();
-    let line = text.lines().next().unwrap_or_default();
+    let line = command.short_name().lines().next().unwrap_or_default();
     if line.chars().count() <= CHARS_MAX {
         return line.to_owned();
     }

@@ -1,9 +1,9 @@
 //! A shell's transcript: a bounded list of lines with stable IDs that is cheap to clone.
 
-use std::sync::Arc;
+use std::{ops::Range, sync::Arc};
 
 use crate::commands::Notice;
-use crate::view::{CommandSummary, Diagnostic, FaultEvent, Line, LineKind};
+use crate::view::{CommandSummary, Diagnostic, FaultEvent, Line, LineKind, OutputRole};
 use ctl::Note;
 use units::{List, Micros, StateHash};
 
@@ -39,7 +39,6 @@ pub(crate) struct Written {
     pub(crate) joint: Joint,
     /// Whether the last line has no newline yet.
     pub(crate) is_open: bool,
-    pub(crate) is_help: bool,
 }
 
 /// How a piece of output relates to the line before it.
@@ -78,7 +77,6 @@ impl Transcript {
                 lines,
                 joint,
                 is_open,
-                is_help: false,
             },
         )
     }
@@ -119,7 +117,12 @@ impl Transcript {
     /// printed lines.
     pub(crate) fn push_diagnostic(&mut self, time: Micros, diagnostic: &Diagnostic) {
         let from = self.next_id;
-        self.print(time, LineKind::Err, format!("{diagnostic}\n").as_bytes());
+        self.print(
+            time,
+            LineKind::Err,
+            format!("{diagnostic}\n").as_bytes(),
+            &[],
+        );
         for (nth, id) in (from..self.next_id).enumerate() {
             if let Some(line) = self
                 .index_of_line(id)
@@ -135,16 +138,30 @@ impl Transcript {
         self.next_id
     }
 
-    /// Appends program output. A line may arrive in several parts.
-    pub(crate) fn print(&mut self, time: Micros, kind: LineKind, bytes: &[u8]) {
+    /// Appends program output. A line may arrive in several parts, and has the role of its first byte.
+    pub(crate) fn print(
+        &mut self,
+        time: Micros,
+        kind: LineKind,
+        bytes: &[u8],
+        roles: &[(Range<usize>, OutputRole)],
+    ) {
         self.update_hash(kind, bytes);
+        let (mut roles, mut offset) = (roles.iter().peekable(), 0);
         for part in bytes.split_inclusive(|byte| *byte == b'\n') {
             let continues_line =
                 self.last_line_open && self.lines.last().is_some_and(|line| line.kind == kind);
             if !continues_line {
                 self.finish_line();
                 self.start_line(time, kind);
+                while roles.next_if(|(range, _)| range.end <= offset).is_some() {}
+                if let Some((_, role)) = roles.peek().filter(|(range, _)| range.start <= offset)
+                    && let Some(line) = self.lines.back_mut()
+                {
+                    Arc::make_mut(line).role = *role;
+                }
             }
+            offset += part.len();
             self.write_to_last_line(part.strip_suffix(b"\n").unwrap_or(part));
             if part.ends_with(b"\n") {
                 self.finish_line();
@@ -337,9 +354,9 @@ mod tests {
         for (parts, expected) in table {
             let mut transcript = Transcript::default();
             for part in parts {
-                transcript.print(Micros::ZERO, LineKind::Out, part.as_bytes());
+                transcript.print(Micros::ZERO, LineKind::Out, part.as_bytes(), &[]);
             }
-            transcript.print(Micros::ZERO, LineKind::Out, b"next");
+            transcript.print(Micros::ZERO, LineKind::Out, b"next", &[]);
             let lines: Vec<&str> = transcript
                 .lines_from(0)
                 .map(|line| &line.text[..])

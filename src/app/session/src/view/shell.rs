@@ -2,6 +2,8 @@
 
 use super::{Diagnostic, FaultEvent, Waiting};
 use ctl::Note;
+pub use ctl::job::OutputRole;
+use etcd::api::Code;
 use units::{Index, Micros, Term};
 
 /// A shell and its transcript.
@@ -71,6 +73,8 @@ pub struct Line {
     /// The virtual time at which the line appeared.
     pub time: Micros,
     pub kind: LineKind,
+    /// What a line of stdout or stderr is for, according to the program that printed it.
+    pub role: OutputRole,
     /// The line's text without the newline. It is converted lossily to UTF-8, with control
     /// characters made visible.
     pub text: String,
@@ -122,6 +126,24 @@ pub struct CommandSummary {
     pub request: Option<u64>,
     /// The command's exit code, or `None` while it is running.
     pub exit: Option<i32>,
+    /// How the command ended, or `None` while it is running.
+    pub outcome: Option<CommandOutcome>,
     /// The command's duration in virtual time, or the time so far if it is still running.
     pub took: Option<Micros>,
+}
+
+/// How a command line ended. Like the exit code, it describes the line's last program.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CommandOutcome {
+    Succeeded,
+    /// The shell or the program did not accept the command, because of its syntax, name or arguments.
+    Rejected,
+    /// A signal ended it.
+    Signaled,
+    /// The client's deadline expired before a response arrived.
+    TimedOut,
+    /// It failed after a request had returned an error with this code.
+    RequestFailed(Code),
+    /// It failed for any other reason.
+    Failed,
 }

@@ -3,6 +3,7 @@
 
 use crate::concurrency::{KeepAliveOutcome, LeaseKeepAlive};
 use crate::globals::duration_to_micros;
+use crate::job::{Output, OutputRole};
 use crate::print::Format;
 use etcd::api;
 use units::{LeaseId, Micros};
@@ -50,7 +51,8 @@ impl KeepAlive {
     pub(super) fn step(mut self, context: &mut JobContext, event: &Event) -> NextState {
         match self.renewals.step(context, event) {
             KeepAliveOutcome::Renewed(response) => {
-                context.write_stdout(context.printer.format_keep_alive(response)?);
+                let text = context.printer.format_keep_alive(response)?;
+                context.write(Output::Out, OutputRole::Renewal, text);
                 self.has_renewed = true;
             }
             KeepAliveOutcome::LeaseLost => {

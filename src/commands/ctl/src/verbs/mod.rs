@@ -26,7 +26,7 @@ use super::{
     context::{Failure, JobContext},
     globals::Invocation,
     help,
-    job::{Event, Launch, Signal},
+    job::{Event, Launch, Output, OutputRole, Signal},
     quirks::Quirks,
     table::{Command, Program},
     tree,
@@ -102,10 +102,9 @@ pub fn start_command(
     let name = program.name;
     let (command, rest) = tree::find(program, args).map_err(|text| {
         let lines = format!("Error: {text}\nRun '{name} --help' for usage.\n");
-        Failure {
-            code: Failure::ERROR,
-            lines: lines + &repeated_error_line(program, &text),
-        }
+        let lines = lines + &repeated_error_line(program, &text);
+        context.write(Output::Err, OutputRole::UsageError, lines);
+        Failure::silent(Failure::ERROR)
     })?;
     let parse_info = command.parse_info();
     if let Some(deprecation) = parse_info.deprecated {
@@ -154,23 +153,26 @@ fn repeated_error_line(program: &Program, text: &str) -> String {
     }
 }
 
-/// Returns cobra's error for an invalid command line, including the usage text. etcdctl 3.5 prints
+/// Prints cobra's error for an invalid command line, followed by the usage text. etcdctl 3.5 prints
 /// the usage text to stdout instead.
 fn usage_error(context: &mut JobContext, command: Command, text: &str) -> Failure {
     let mut usage = help::format_usage(command, true);
     if help::uses_tabbed_help(command.program) {
-        context.write_stdout(std::mem::take(&mut usage));
+        context.write(Output::Out, OutputRole::Help, std::mem::take(&mut usage));
     }
     let repeated = repeated_error_line(command.program, text);
-    Failure {
-        code: Failure::ERROR,
-        lines: format!("Error: {text}\n{usage}\n{repeated}"),
-    }
+    context.write(
+        Output::Err,
+        OutputRole::UsageError,
+        format!("Error: {text}\n"),
+    );
+    context.write(Output::Err, OutputRole::Help, usage + "\n");
+    context.write(Output::Err, OutputRole::UsageError, repeated);
+    Failure::silent(Failure::ERROR)
 }
 
 fn print_help(context: &mut JobContext, command: Command) -> Result<CommandState, Failure> {
-    context.has_printed_help = true;
-    context.write_stdout(help::format_help(command));
+    context.write(Output::Out, OutputRole::Help, help::format_help(command));
     context.exit(0);
     Ok(CommandState::Over)
 }
@@ -188,13 +190,12 @@ fn run_help_command(
     let text = format!("Unknown help topic [{}]\n", names.join(" "));
     // Cobra has not added `--help` to the root command at this point.
     let root = help::format_usage(program.root(), false);
-    context.has_printed_help = true;
-    if help::uses_tabbed_help(program) {
-        context.write_stderr(text);
-        context.write_stdout(root);
-    } else {
-        context.write_stderr(text + &root);
-    }
+    let stream = match help::uses_tabbed_help(program) {
+        true => Output::Out,
+        false => Output::Err,
+    };
+    context.write_stderr(text);
+    context.write(stream, OutputRole::Help, root);
     context.exit(0);
     Ok(CommandState::Over)
 }

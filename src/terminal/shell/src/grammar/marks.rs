@@ -35,6 +35,7 @@ pub struct LastCommand {
 fn locate_commands_and_words(line: &str) -> (Vec<Mark>, bool) {
     let aliases = Map::new();
     let mut parser = Parser::new(line, &aliases);
+    parser.keeps_braces = true;
     let is_valid = parser.parse_list(ListEnd::EndOfInput).is_ok();
     (parser.marks, is_valid)
 }
@@ -58,18 +59,23 @@ pub fn last_command(line: &str) -> LastCommand {
 /// has several commands or a redirection target.
 pub fn simple_command_words(line: &str) -> Option<Vec<&str>> {
     let (marks, is_valid) = locate_commands_and_words(line);
-    let mut commands = 0;
-    let words = marks.into_iter().filter_map(|mark| match mark {
-        Mark::Word(span) => Some(line.get(span)),
-        Mark::Command(..) => {
-            commands += 1;
-            None
-        }
-        Mark::Assignment(_) => None,
-        Mark::RedirectTarget(_) => Some(None),
+    let words = marks.iter().filter_map(|mark| match mark {
+        Mark::Word(span) => Some(line.get(span.clone())),
+        _ => None,
     });
     let words: Option<Vec<&str>> = words.collect();
-    words.filter(|_| is_valid && commands <= 1)
+    words.filter(|_| is_valid && is_one_command(&marks))
+}
+
+/// Returns whether the marks belong to at most one command, which has no redirection target.
+fn is_one_command(marks: &[Mark]) -> bool {
+    let commands = marks
+        .iter()
+        .filter(|mark| matches!(mark, Mark::Command(..)));
+    commands.count() <= 1
+        && !marks
+            .iter()
+            .any(|mark| matches!(mark, Mark::RedirectTarget(_)))
 }
 
 /// Returns the byte ranges of the words of all commands in a line, each with whether it is the
@@ -89,8 +95,16 @@ pub fn word_ranges(line: &str) -> Vec<(Range<usize>, bool)> {
 /// Returns the byte ranges of the assignments and words of each simple command, up to the first
 /// syntax error. A command inside a substitution comes before the command that contains it.
 pub fn simple_command_ranges(script: &str) -> Vec<Vec<Range<usize>>> {
+    locate_simple_commands(script).0
+}
+
+/// Returns the same as [`simple_command_ranges`], and whether the script is valid and has only one
+/// command, without a redirection target.
+pub(crate) fn locate_simple_commands(script: &str) -> (Vec<Vec<Range<usize>>>, bool) {
+    let (marks, is_valid) = locate_commands_and_words(script);
+    let is_simple = is_valid && is_one_command(&marks);
     let (mut stack, mut found) = (Vec::<(usize, Vec<Range<usize>>)>::new(), Vec::new());
-    for mark in locate_commands_and_words(script).0 {
+    for mark in marks {
         match mark {
             Mark::Command(from, _) => stack.push((from, Vec::new())),
             Mark::RedirectTarget(_) => {}
@@ -110,5 +124,5 @@ pub fn simple_command_ranges(script: &str) -> Vec<Vec<Range<usize>>> {
     let mut found: Vec<_> = found.into_iter().map(|(_, ranges)| ranges).collect();
     found.retain(|ranges| !ranges.is_empty());
     found.arrange_by_key(|ranges| ranges.last().map(|range| range.end));
-    found
+    (found, is_simple)
 }

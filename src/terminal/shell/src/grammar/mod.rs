@@ -31,6 +31,7 @@ pub use error::ParseError;
 pub use fields::{Field, FieldBuilder};
 pub use glob::Glob;
 pub use lines::{IncompleteLine, LogicalLine, is_incomplete_script, split_logical_lines};
+pub(crate) use marks::locate_simple_commands;
 pub use marks::{
     LastCommand, last_command, simple_command_ranges, simple_command_words, word_ranges,
 };

@@ -60,6 +60,8 @@ pub(super) struct Parser<'a> {
     pub(super) in_redirect_target: bool,
     /// The positions of the commands and words parsed so far.
     pub(super) marks: Vec<Mark>,
+    /// Whether `{1..3}` is left as one word. Locating words does not need the expansion, which may be long.
+    pub(super) keeps_braces: bool,
     /// Whether the next command reads from a pipe.
     pub(super) piped: bool,
     /// If the input ended inside a here-document, that here-document's delimiter and whether its
@@ -92,6 +94,7 @@ impl<'a> Parser<'a> {
             extglob: text.contains("extglob"),
             lines_before: None,
             marks: Vec::new(),
+            keeps_braces: false,
             piped: false,
             unterminated_heredoc: None,
         }

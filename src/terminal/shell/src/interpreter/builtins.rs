@@ -139,7 +139,13 @@ impl Process {
             _ => empty_success(),
         };
         self.status = status;
-        self.print_result(name, (streams.outputs[0], streams), out, shared, files);
+        self.print_result(
+            name,
+            (streams.outputs[0], streams),
+            (ctl::job::OutputRole::Plain, out),
+            shared,
+            files,
+        );
         if !err.is_empty() {
             self.print(streams.outputs[1], format!("bash: {err}\n"), shared, files);
         }

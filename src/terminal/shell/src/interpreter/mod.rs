@@ -51,7 +51,7 @@ pub use signals::PendingSignal;
 use std::sync::Arc;
 
 use crate::grammar::{Code, Op};
-use ctl::job::{Effect, Event, Launch, Signal, YIELD_INTERVAL};
+use ctl::job::{Effect, Event, Launch, OutputRole, Signal, YIELD_INTERVAL};
 use delete_guard::DeleteGuard;
 use etcd::api::Response;
 use process::{MAX_EXPANSION_BYTES, MAX_EXPANSION_WORDS, Process, ProcessState};
@@ -135,6 +135,8 @@ pub struct StartOptions {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SimCommandResult {
     Said(String),
+    /// The command succeeded, and prints this help text.
+    Help(String),
     /// The command was rejected. Holds the error message, or `None` if the session has already
     /// shown it.
     Refused(Option<String>),
@@ -507,13 +509,16 @@ impl Interpreter {
             && let ProcessState::SimCommand(_, streams, _) = process.state
         {
             process.state = ProcessState::Runnable;
-            let (status, text) = match result {
-                SimCommandResult::Said(text) => (0, text),
-                SimCommandResult::Refused(text) => (1, text.unwrap_or_default()),
+            let (status, output) = match result {
+                SimCommandResult::Said(text) => (0, (OutputRole::Plain, text)),
+                SimCommandResult::Help(text) => (0, (OutputRole::Help, text)),
+                SimCommandResult::Refused(text) => {
+                    (1, (OutputRole::Plain, text.unwrap_or_default()))
+                }
             };
             process.status = status;
             let to = streams.outputs[status as usize];
-            process.print_result("sim", (to, streams), text, &mut self.shared, files);
+            process.print_result("sim", (to, streams), output, &mut self.shared, files);
         }
         self.run_until_blocked(files)
     }

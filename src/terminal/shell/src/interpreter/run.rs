@@ -20,7 +20,7 @@ use crate::{
     variables::{single_quote, split_subscript},
     wrapper,
 };
-use ctl::job::{Effect, Event, Launch, Output, Signal};
+use ctl::job::{Effect, Event, Launch, Output, OutputRole, Signal};
 use units::Files;
 
 /// Programs that never read files, so buffered file output needn't be flushed before they run.
@@ -331,7 +331,6 @@ impl Process {
         // The line may call a function that runs many programs, which must not all pick the same endpoint.
         shared.share_seed = false;
         let (job, effects) = crate::start_job(launch, files);
-        shared.has_printed_help |= job.context.has_printed_help();
         self.state = ProcessState::RunningJob(Box::new(ActiveJob {
             job,
             streams,
@@ -377,14 +376,26 @@ impl Process {
             };
             let streams = work.streams;
             match effect {
-                Effect::Print { to, text } => {
+                Effect::Print {
+                    to,
+                    text,
+                    mut roles,
+                } => {
                     let target = streams.outputs[usize::from(to == Output::Err)];
                     // Go's runtime opens `/dev/null` in place of a closed stream.
                     if target == OutputTarget::Closed && !programs::is_program(work.name.as_bytes())
                     {
                         continue;
                     }
-                    match shared.write(target, text, files) {
+                    // Help is still help after it has passed through a filter such as `less`.
+                    let input_role = shared.role_of_input(streams.input);
+                    if input_role != OutputRole::Plain
+                        && to == Output::Out
+                        && programs::is_program(work.name.as_bytes())
+                    {
+                        roles = input_role.covering(text.len());
+                    }
+                    match shared.write_with_roles(target, text, roles, files) {
                         WriteOutcome::BrokenPipe => return self.exit_on_broken_pipe(shared, files),
                         WriteOutcome::Failed(reason) if to == Output::Out => {
                             if !std::mem::replace(&mut work.has_lost_output, true) {
@@ -488,11 +499,12 @@ impl Process {
         &mut self,
         name: &str,
         (to, streams): (OutputTarget, Streams),
-        text: String,
+        (role, text): (OutputRole, String),
         shared: &mut SharedState,
         files: &mut Files,
     ) {
-        match shared.write(to, text.into_bytes(), files) {
+        let roles = role.covering(text.len());
+        match shared.write_with_roles(to, text.into_bytes(), roles, files) {
             WriteOutcome::Written => {}
             WriteOutcome::BrokenPipe => self.exit_on_broken_pipe(shared, files),
             WriteOutcome::Failed(reason) => {

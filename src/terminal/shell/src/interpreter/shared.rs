@@ -14,7 +14,7 @@ use super::output_file::{NO_SPACE, OutputFile, format_file_error};
 use super::process::{Process, ProcessState};
 use super::signals::PendingSignal;
 use crate::grammar::MAX_FILE_DESCRIPTORS;
-use ctl::job::{Effect, Event, Launch, Output};
+use ctl::job::{Effect, Event, Launch, Output, OutputRole, OutputRoles};
 use units::{FileError, Files, Rng, StateHash};
 
 /// The number of unread bytes in a pipe above which its writer blocks.
@@ -167,6 +167,8 @@ pub(super) struct Pipe {
     pub(super) file_size: Option<usize>,
     /// The limit at which the contents were cut off, if any.
     pub(super) limit: Option<programs::Limit>,
+    /// The role of the latest write.
+    role: OutputRole,
 }
 
 impl Pipe {
@@ -248,7 +250,6 @@ pub(super) struct SharedState {
     /// Terminal input that no process has read yet.
     pub(super) terminal_input: Pipe,
     pub(super) terminal_eof: bool,
-    pub(super) has_printed_help: bool,
     /// The IDs of the pipes that at least one process has open for reading.
     pub(super) pipes_with_readers: BTreeSet<u32>,
     pub(super) pipes_with_writers: BTreeSet<u32>,
@@ -380,7 +381,6 @@ impl SharedState {
             last_id: 0,
             terminal_input: Pipe::default(),
             terminal_eof: false,
-            has_printed_help: false,
             pipes_with_readers: BTreeSet::new(),
             pipes_with_writers: BTreeSet::new(),
             substitution_pipes: BTreeSet::new(),
@@ -486,8 +486,8 @@ impl SharedState {
         for file in self.files.values_mut() {
             if !file.flush(files) {
                 let text = format_file_error(&file.path, FileError::NoSpace).into_bytes();
-                let to = Output::Err;
-                self.effects.push(Effect::Print { to, text });
+                self.effects
+                    .push(Effect::print(Output::Err, OutputRole::Plain, text));
             }
         }
     }
@@ -512,10 +512,28 @@ impl SharedState {
         Ok(OutputTarget::File(id))
     }
 
+    /// Returns the role of what was last written to the pipe that `input` reads.
+    pub(super) fn role_of_input(&self, input: InputSource) -> OutputRole {
+        match input {
+            InputSource::Pipe(number) if let Some(pipe) = self.pipes.get(&number) => pipe.role,
+            _ => OutputRole::Plain,
+        }
+    }
+
     pub(super) fn write(
         &mut self,
         to: OutputTarget,
         text: Vec<u8>,
+        files: &mut Files,
+    ) -> WriteOutcome {
+        self.write_with_roles(to, text, OutputRoles::new(), files)
+    }
+
+    pub(super) fn write_with_roles(
+        &mut self,
+        to: OutputTarget,
+        text: Vec<u8>,
+        roles: OutputRoles,
         files: &mut Files,
     ) -> WriteOutcome {
         match to {
@@ -526,8 +544,16 @@ impl SharedState {
                 Some(Effect::Print {
                     to: last,
                     text: all,
-                }) if *last == to => all.extend(text),
-                _ => self.effects.push(Effect::Print { to, text }),
+                    roles: all_roles,
+                }) if *last == to => {
+                    let offset = all.len();
+                    let shifted = roles
+                        .into_iter()
+                        .map(|(range, role)| (offset + range.start..offset + range.end, role));
+                    all_roles.extend(shifted);
+                    all.extend(text);
+                }
+                _ => self.effects.push(Effect::Print { to, text, roles }),
             },
             OutputTarget::EarlierPipe(to) => match self.pipe_writes.last_mut() {
                 Some(last) if last.to == to => last.bytes.extend(text),
@@ -546,6 +572,7 @@ impl SharedState {
                     return WriteOutcome::BrokenPipe;
                 };
                 pipe.write(&text);
+                pipe.role = roles.last().map_or(OutputRole::Plain, |(_, role)| *role);
                 if pipe.total_written > MAX_PIPE_TOTAL_BYTES {
                     pipe.limit = Some(programs::Limit::PipeBytes);
                     return WriteOutcome::BrokenPipe;

@@ -181,11 +181,6 @@ impl Interpreter {
         process.and_then(Process::running_job)
     }
 
-    /// Whether a program of this command line has printed its help.
-    pub const fn has_printed_help(&self) -> bool {
-        self.shared.has_printed_help
-    }
-
     /// Whether a foreground job is waiting for a password, which the terminal must not echo.
     pub fn is_reading_password(&self) -> bool {
         self.foreground_jobs().any(Job::is_reading_password)

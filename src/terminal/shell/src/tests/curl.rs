@@ -19,7 +19,7 @@ fn start_command(words: &[&str]) -> (Job, Files, Vec<Effect>) {
 
 fn printed_text(effects: &[Effect], stream: Output) -> String {
     let texts = effects.iter().filter_map(|effect| match effect {
-        Effect::Print { to, text } if *to == stream => Some(String::from_utf8_lossy(text)),
+        Effect::Print { to, text, .. } if *to == stream => Some(String::from_utf8_lossy(text)),
         _ => None,
     });
     texts.collect()

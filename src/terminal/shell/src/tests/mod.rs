@@ -73,12 +73,14 @@ impl TestJob {
                 Effect::Print {
                     to: Output::Out,
                     text,
+                    ..
                 } => {
                     self.out.push_str(&String::from_utf8_lossy(&text));
                 }
                 Effect::Print {
                     to: Output::Err,
                     text,
+                    ..
                 } => {
                     self.err.push_str(&String::from_utf8_lossy(&text));
                 }
@@ -254,6 +256,7 @@ fn oversized_request_fails_without_being_sent() {
         Effect::Print {
             to: Output::Err,
             text,
+            roles: Vec::new(),
         },
         Effect::Exit { code: 1 },
     ];

@@ -60,7 +60,7 @@ mod tests {
         for command in programs.into_iter().flatten().flat_map(Program::commands) {
             let flags = command
                 .all_flags()
-                .into_iter()
+                .iter()
                 .filter(|flag| flag.long != HELP.long);
             let notes = flags.map(|flag| flag.about).chain([command.about]);
             missing.extend(notes.filter(|note| super::translate(table, note).is_none()));

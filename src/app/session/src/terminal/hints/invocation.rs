@@ -100,7 +100,7 @@ impl<'a> Invocation<'a> {
         }
         let found = tree::find(program, words).ok();
         let flags = found.as_ref();
-        let flags = flags.and_then(|(command, rest)| Flags::parse(&command.all_flags(), rest).ok());
+        let flags = flags.and_then(|(command, rest)| Flags::parse(command.all_flags(), rest).ok());
         let (command, rest) = found.unzip();
         let end = next.map_or(u64::MAX, |begun| begun.first_output_line);
         let output_lines = lines

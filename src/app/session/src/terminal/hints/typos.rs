@@ -62,7 +62,7 @@ fn leading_dash_hint(invocation: &Invocation<'_>) -> Option<Hint> {
         _ => return None,
     };
     let flags = command.all_flags();
-    let parse = |argv: &[Vec<u8>]| Flags::parse(&flags, argv).ok();
+    let parse = |argv: &[Vec<u8>]| Flags::parse(flags, argv).ok();
     let text = |bytes: &&Vec<u8>| {
         let digits = bytes
             .get(1)
@@ -131,6 +131,6 @@ fn unquoted_value_hint(invocation: &Invocation<'_>) -> Option<Hint> {
 pub(super) fn is_valid_command(invocation: &Invocation<'_>, argv: &[Vec<u8>]) -> bool {
     let (program, argv) = ctl::resolve_program(invocation.program.release, argv);
     tree::find(program, argv).is_ok_and(|(command, rest)| {
-        !command.is_group() && Flags::parse(&command.all_flags(), &rest).is_ok()
+        !command.is_group() && Flags::parse(command.all_flags(), &rest).is_ok()
     })
 }
