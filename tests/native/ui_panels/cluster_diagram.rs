@@ -93,6 +93,7 @@ fn append_message(id: u64, from: usize, to: usize) -> view::Message {
         entries: Some((Index(29), Index(29))),
         terms: vec![(Index(29), Term(2))],
         term: Term(3),
+        refuses_vote: false,
         parts: vec![view::MessagePart {
             name: "MsgApp",
             fields: vec![("Index", "28".to_owned())],

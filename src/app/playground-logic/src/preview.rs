@@ -7,7 +7,7 @@ use bytes::Bytes;
 
 use crate::facts::store_of;
 use etcd::{
-    api::{KeyValue, RangeRequest, Request, Response},
+    api::{Error, KeyValue, RangeRequest, Request, Response},
     store::Store,
 };
 use forms::ClientRequest;
@@ -51,8 +51,8 @@ pub enum Effect {
         voters: usize,
         has_quorum: bool,
     },
-    /// Holds etcdctl's error message.
-    Error(String),
+    /// Holds the request's error.
+    Error(Error),
 }
 
 #[derive(Debug)]
@@ -122,18 +122,13 @@ impl Preview {
         let report = report.filter(|report| report.status == Status::Done)?;
         if report.exit != Some(0) {
             // A command that sends no request is probably still being typed.
-            copy.last_call(&ticket)?;
-            let stderr = String::from_utf8_lossy(&report.stderr);
-            let error = stderr
-                .lines()
-                .rev()
-                .find_map(|line| line.strip_prefix("Error: "))?;
-            return Some(Self::without_changes(Effect::Error(error.to_owned()), copy));
+            let error = copy.last_call(&ticket)?.1?.err()?.clone();
+            return Some(Self::without_changes(Effect::Error(error), copy));
         }
         if is_fault {
             return Self::of_fault(copy);
         }
-        let (ClientRequest::Call(request), Some(response)) = copy.last_call(&ticket)? else {
+        let (ClientRequest::Call(request), Some(Ok(response))) = copy.last_call(&ticket)? else {
             return None;
         };
         let (effect, is_write) = effect_of(request, response, session, &copy)?;

@@ -1,5 +1,7 @@
 //! Splits a `txn` command with a here-document into its if, then and else sections, and joins them again.
 
+use session::model::ParsedCommand;
+
 /// A transaction without lines, split at its first section.
 pub const EMPTY: (&str, &str) = ("etcdctl txn <<'EOF'\n", "\n\n\nEOF");
 
@@ -14,9 +16,13 @@ pub struct Transaction {
 
 /// Returns a section as etcdctl needs it. A blank line would end it.
 pub fn clean_section(text: &str) -> String {
-    let lines = text
-        .split('\n')
-        .map(|line| line.trim_start_matches("etcdctl "));
+    let lines = text.split('\n').map(|line| {
+        // The user may still be typing the line, so a space at its end stays.
+        let parsed = ParsedCommand::new(line);
+        let name = parsed.leading_etcdctl().and_then(|each| each.name.clone());
+        name.and_then(|name| line[name.end..].strip_prefix(' '))
+            .unwrap_or(line)
+    });
     Vec::from_iter(lines.filter(|line| !line.trim().is_empty())).join("\n")
 }
 
@@ -25,7 +31,9 @@ impl Transaction {
     pub fn parse(text: &str) -> Option<Self> {
         let (head, rest) = text.split_once('\n')?;
         let (command, delimiter) = head.split_once("<<")?;
-        command.split(' ').find(|word| *word == "txn")?;
+        ParsedCommand::new(command)
+            .runs_etcdctl("txn")
+            .then_some(())?;
         let (delimiter, mut lines) = (
             delimiter.trim_matches([' ', '\'', '"']).to_owned(),
             rest.split('\n'),

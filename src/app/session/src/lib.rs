@@ -59,7 +59,8 @@ pub use terminal::command_runner::command_seed;
 pub use terminal::exec::{Report, Status, Ticket};
 pub use terminal::line_budget::{LineBudget, LineLimit};
 pub use terminal::shell::{
-    FIRST_SHELL, REPL_SHELL, SCRIPT_SHELL, UNNUMBERED_LINE, notice_to_event,
+    FIRST_SHELL, REPL_SHELL, SCRIPT_SHELL, UNNUMBERED_LINE, is_numbered_shell, notice_to_event,
+    shell_number,
 };
 pub use terminal::transcript::replace_control_chars;
 pub use time::{Navigation, Position, Seek};
@@ -285,7 +286,7 @@ impl Session {
 
     /// Returns the first unused name of the form `shell N`.
     pub fn free_shell_name(&self) -> String {
-        self.unused_shell_name("shell ")
+        self.unused_shell_name(terminal::shell::DEFAULT_NAME_PREFIX)
     }
 
     /// Returns the first unused name of the form `Go N`.

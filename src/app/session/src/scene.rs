@@ -516,6 +516,10 @@ impl Scene {
             request_effect @ (Effect::Call { .. } | Effect::Open { .. }) => {
                 let is_starting = request_number(&request_effect)
                     .is_some_and(|number| running.program.is_sender_starting(number));
+                if let Effect::Open { stream, .. } = request_effect {
+                    let sender = running.program.sender_of(stream).unwrap_or_default();
+                    running.stream_verbs.insert(sender.verb);
+                }
                 self.send_client_request(owner, request_effect, is_starting);
             }
             Effect::Send { stream, request } => self.world.send_on_stream(owner, stream, request),

@@ -111,6 +111,8 @@ pub struct JobContext {
     pub(crate) effects: Vec<Effect>,
     pub(crate) balancer: Balancer,
     pub(crate) has_endpoints_flag: bool,
+    /// The subcommand of etcdctl or etcdutl, such as `lease grant`. Empty for any other program.
+    pub verb: &'static str,
     last_id: u32,
     streams: Set<u32>,
 }

@@ -194,6 +194,12 @@ impl Error {
         }
     }
 
+    /// Returns the message without the prefix `etcdserver: `.
+    pub fn short_message(&self) -> String {
+        let text = self.to_string();
+        text.trim_start_matches("etcdserver: ").to_owned()
+    }
+
     /// Returns the gRPC status code for this error.
     pub const fn code(&self) -> Code {
         match self {

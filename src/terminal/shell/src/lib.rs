@@ -62,6 +62,8 @@ pub struct Job {
 pub struct Sender {
     /// Whether the user wrote the request, as with `etcdctl txn` or curl. A lock makes its own.
     pub sends_typed_request: bool,
+    /// The subcommand of etcdctl, such as `lease grant`. Empty for any other program.
+    pub verb: &'static str,
     pub has_endpoints_flag: bool,
     pub is_go_program: bool,
     /// Tells apart the jobs of one command line.
@@ -307,6 +309,7 @@ impl Job {
                 self.running,
                 ProgramState::Ctl(Txn(_) | Unary(_)) | ProgramState::Curl(_)
             ),
+            verb: self.context.verb,
             has_endpoints_flag: self.context.has_endpoints_flag(),
             is_go_program: self.go_program().is_some(),
             process,

@@ -132,12 +132,28 @@ impl ParsedCommand {
         self.invocations.iter().any(|each| each.is_etcdctl(verb))
     }
 
+    /// Returns the name of a command's program as it was typed, or `None` if `etcdctl` was left out.
+    pub fn program_name(&self, invocation: &Invocation) -> Option<&str> {
+        self.text.get(invocation.name.clone()?)
+    }
+
+    /// Returns whether any of the commands starts this program.
+    pub fn runs(&self, program: Program) -> bool {
+        self.invocations.iter().any(|each| each.program == program)
+    }
+
+    /// Returns the command that the line starts with, if the line starts with the word `etcdctl`.
+    pub fn leading_etcdctl(&self) -> Option<&Invocation> {
+        let start = self.text.len() - self.text.trim_start().len();
+        self.invocations.iter().find(|each| {
+            each.program == Program::Etcdctl
+                && each.name.as_ref().is_some_and(|name| name.start == start)
+        })
+    }
+
     /// Returns the trimmed text, without the program's name if the line starts with `etcdctl`.
     pub fn short_name(&self) -> &str {
-        let start = self.text.len() - self.text.trim_start().len();
-        let name = (self.invocations.iter())
-            .filter(|each| each.program == Program::Etcdctl)
-            .find_map(|each| each.name.as_ref().filter(|name| name.start == start));
+        let name = self.leading_etcdctl().and_then(|each| each.name.as_ref());
         let rest = name.map(|name| self.text[name.end..].trim());
         rest.filter(|rest| !rest.is_empty())
             .unwrap_or(self.text.trim())

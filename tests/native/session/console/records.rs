@@ -3,7 +3,7 @@
 
 use etcd::api::Code;
 use session::{
-    model::{ParsedCommand, Program},
+    model::{JobKind, ParsedCommand, Program},
     view::{CommandOutcome, OutputRole},
 };
 
@@ -176,4 +176,18 @@ fn a_line_has_the_role_that_its_program_gave_it() {
         roles_after(&["echo Usage:; echo 'lease 1 keepalived with TTL(5)'"]),
         [(Out, Plain)]
     );
+}
+
+#[test]
+fn a_job_is_named_after_the_verb_that_runs_and_not_after_a_word_in_its_line() {
+    let jobs = session_after(&["lease grant 60", ": lock elect ; lease keep-alive $LEASE"]).jobs();
+    assert!(matches!(jobs[0].kind, JobKind::Renewing { .. }), "{jobs:?}");
+    let jobs = session_after(&["take() { etcdctl lock job; }", "take"]).jobs();
+    assert!(matches!(jobs[0].kind, JobKind::Lock { .. }), "{jobs:?}");
+}
+
+#[test]
+fn a_short_label_has_no_flag_values() {
+    let label = ui_base::drawing::formatting::short_command_label;
+    assert_eq!(label("etcdctl --endpoints X put k --lease $L v"), "put k v");
 }

@@ -51,10 +51,13 @@ fn check(session: &mut Session, line: &str, preview: &Preview) -> &'static str {
     let (stdout, after) = (String::from_utf8_lossy(&report.stdout), keys_at(session, 0));
     let kind = match &preview.effect {
         Effect::Error(error) => {
-            assert!(
-                String::from_utf8_lossy(&report.stderr).contains(&format!("Error: {error}\n")),
-                "{line}"
-            );
+            let forms = [
+                format!("Error: {error}\n"),
+                format!("Error: failed to grant lease ({error})\n"),
+                format!("Error: failed to revoke lease ({error})\n"),
+            ];
+            let stderr = String::from_utf8_lossy(&report.stderr);
+            assert!(forms.iter().any(|form| stderr.contains(form)), "{line}");
             return "error";
         }
         Effect::Fault { has_quorum, .. } => {

@@ -36,6 +36,9 @@ pub(crate) fn message_view(packet: &Packet) -> Message {
     // List the message that gives the packet its name first.
     let first = parts.iter().position(|part| part.name == name);
     parts[..=first.unwrap_or_default()].rotate_right(1);
+    let refuses_vote = matches!(&packet.payload, Payload::Raft(messages) if messages
+        .iter()
+        .any(|(message, _)| matches!(message.body, Body::VoteAnswer { reject: true, .. })));
     Message {
         id: packet.id,
         kind,
@@ -50,6 +53,7 @@ pub(crate) fn message_view(packet: &Packet) -> Message {
         entries: entry_range(packet),
         terms: first_index_of_each_term(packet),
         term,
+        refuses_vote,
         parts,
     }
 }

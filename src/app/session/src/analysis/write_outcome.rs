@@ -133,7 +133,7 @@ impl Session {
 fn resumed_watch_command(scene: &Scene, last: &CommandRecord) -> Option<String> {
     let records = scene.updated_watch_log(scene.watch_log.clone());
     let record = records.iter().find(|record| record.run == last.run)?;
-    watch_with_start_revision(&last.text, record.resume_revision()?)
+    watch_with_start_revision(&last.parsed, record.resume_revision()?)
 }
 
 /// Suggests another member for a command that timed out or is still waiting. This applies only if

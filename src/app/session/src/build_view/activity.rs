@@ -141,7 +141,7 @@ impl Session {
                 .find(|trail| trail.entry == Some(id))?
                 .revision
                 .is_none();
-        has_failed.then(|| RequestOutcome::Rejected(String::new()))
+        has_failed.then_some(RequestOutcome::Rejected(None))
     }
 
     fn is_unchanged_since(&self, index: Index) -> bool {

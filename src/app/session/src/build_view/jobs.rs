@@ -43,12 +43,12 @@ impl Scene {
         let kind = match program {
             Some(spec) => JobKind::Program(distinguishing_args(self, run, spec).join(" ")),
             None if leases.is_empty() => JobKind::Watching { key: watched? },
-            None if self.has_command_argument(run, "--once") => return None,
-            None if self.has_command_argument(run, "lock") => JobKind::Lock {
+            None if command.stream_verbs.is_empty() => return None,
+            None if command.stream_verbs.contains(&"lock") => JobKind::Lock {
                 letter,
                 is_waiting: is_waiting(),
             },
-            None if self.has_command_argument(run, "elect") => JobKind::Election {
+            None if command.stream_verbs.contains(&"elect") => JobKind::Election {
                 letter,
                 is_waiting: is_waiting(),
             },

@@ -2,6 +2,7 @@
 //! is waiting.
 
 use super::go_run::shell_title;
+use crate::model::ParsedCommand;
 use crate::{
     Session,
     analysis::{best_informed_member, waits::command_wait_reason},
@@ -65,6 +66,11 @@ impl Session {
         Some(self.scene.shell(shell)?.running.as_ref()?.title.clone())
     }
 
+    /// Returns the command line that runs in the foreground of `shell`, if any.
+    pub fn running_command(&self, shell: &str) -> Option<&ParsedCommand> {
+        Some(&self.scene.shell(shell)?.running.as_ref()?.record.parsed)
+    }
+
     /// Returns the environment variables that programs started in `shell` receive.
     pub fn environment(&self, shell: &str) -> Vec<(String, String)> {
         let shell = self.scene.shell(shell);
@@ -83,7 +89,9 @@ impl Session {
             .any(|(name, _)| name == "ETCDCTL_ENDPOINTS")
         {
             with_flag
-        } else if self.scene.release() != units::Release::V3_7 && command.contains("move-leader ") {
+        } else if self.scene.release() != units::Release::V3_7
+            && ParsedCommand::new(command).runs_etcdctl("move-leader")
+        {
             // In 3.5.1, this subcommand rejects the variable even without the flag.
             format!("(unset ETCDCTL_ENDPOINTS; {with_flag})")
         } else {

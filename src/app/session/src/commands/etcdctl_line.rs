@@ -1,28 +1,16 @@
-//! Recognizes etcdctl commands in a command line from its arguments alone.
+//! Rewrites an etcdctl command line.
 
-use super::strip_prompt;
-use ::shell::grammar;
+use ::shell::ParsedCommand;
 
-/// Returns the first argument that names an etcdctl subcommand.
-fn etcdctl_subcommand<'a>(args: &[&'a str]) -> Option<&'a str> {
-    let is_command = |arg: &&str| ctl::command_names().any(|command| command == *arg);
-    args.iter().copied().find(is_command)
-}
-
-/// Returns whether `line` is a single `etcdctl get` command, whose output lists the keys it finds.
-pub fn is_get_command(line: &str) -> bool {
-    grammar::simple_command_words(strip_prompt(line))
-        .is_some_and(|args| etcdctl_subcommand(&args) == Some("get"))
-}
-
-/// Appends `--rev` to a watch command so that it starts at `revision`. Returns `None` for any other
+/// Adds `--rev` to a watch command so that it starts at `revision`. Returns `None` for any other
 /// command, and for a watch that sets `--rev`, is interactive or runs a program.
-pub(crate) fn watch_with_start_revision(line: &str, revision: u64) -> Option<String> {
-    let line = strip_prompt(line);
-    let args = grammar::simple_command_words(line)?;
-    let prevents_rewrite =
-        |arg: &&str| arg.starts_with("--rev") || ["-i", "--interactive", "--"].contains(arg);
-    let can_rewrite =
-        etcdctl_subcommand(&args) == Some("watch") && !args.iter().any(prevents_rewrite);
-    can_rewrite.then(|| format!("{line} --rev={revision}"))
+pub(crate) fn watch_with_start_revision(command: &ParsedCommand, revision: u64) -> Option<String> {
+    let watch = command.simple().filter(|each| each.is_etcdctl("watch"))?;
+    let (before, after) = command.text().split_at(watch.flags_end);
+    let runs_program = watch
+        .operands
+        .iter()
+        .any(|range| range.start > watch.flags_end);
+    let can_rewrite = !(watch.has_flag("rev") || watch.has_flag("interactive") || runs_program);
+    can_rewrite.then(|| format!("{before} --rev={revision}{after}"))
 }

@@ -34,7 +34,6 @@ pub(super) use etcd_command::{
     EtcdFlags, FORCE_NEW_CLUSTER, ignored_flags_notices, proxy_notice, version_output,
 };
 pub(super) use etcd_validation::{EnvironmentFlags, validate_flags};
-pub use etcdctl_line::is_get_command;
 pub(super) use etcdctl_line::watch_with_start_revision;
 pub use instead::Instead;
 pub(super) use instead::{may_start_member, member_down_error};

@@ -127,7 +127,7 @@ impl std::error::Error for Refusal {}
 
 /// A shell's name without the "shell " prefix, for use in Chinese messages.
 fn shell_name_without_prefix(name: &str) -> &str {
-    name.strip_prefix("shell ").unwrap_or(name)
+    crate::shell_number(name).unwrap_or(name)
 }
 
 /// A rejected fault, and the name of the member, link or message that it targets.

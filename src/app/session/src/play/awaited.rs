@@ -1,6 +1,7 @@
 //! Determines what a lesson step is waiting for while the simulation runs.
 
 use super::ExecutedCommand;
+use crate::model::ParsedCommand;
 use crate::{Session, play};
 use lesson::{Expect, Step};
 
@@ -23,8 +24,15 @@ pub enum Awaited {
 /// Returns what `step` is waiting for, or `None` if it is not waiting. `ran` is the result of
 /// [`crate::play::executed_commands`] for this step.
 pub fn awaited(session: &Session, step: &Step, ran: &[Option<ExecutedCommand>]) -> Option<Awaited> {
-    let sleeps =
-        |ran: &ExecutedCommand| ran.runs && ran.text.split([' ', ';']).any(|word| word == "sleep");
+    let sleeps = |ran: &ExecutedCommand| {
+        ran.runs && {
+            let command = ParsedCommand::new(&ran.text);
+            command
+                .invocations()
+                .iter()
+                .any(|each| command.program_name(each) == Some("sleep"))
+        }
+    };
     if session.is_any_shell_busy() {
         let is_sleeping = ran.iter().flatten().any(sleeps);
         return Some(if is_sleeping {

@@ -1,5 +1,6 @@
 //! Runs a lesson: creates its session, submits its commands, and tracks the reader's progress.
 
+use crate::model::ParsedCommand;
 use crate::terminal::shell::SETUP_SHELL;
 use crate::{
     Input, Refusal, Session, Status,
@@ -384,7 +385,7 @@ pub fn executed_commands_after(
 /// Returns the lease that `$LEASE` refers to in `step`. If the step grants its own lease,
 /// leases granted before `since`, the time when the step was opened, are ignored.
 pub fn lease_for_step(session: &Session, step: &Step, since: Micros) -> Option<LeaseId> {
-    let is_grant = |line: &&LessonLine| line.text.contains("lease grant");
+    let is_grant = |line: &&LessonLine| ParsedCommand::new(&line.text).runs_etcdctl("lease grant");
     let before_first_use = step
         .lines
         .iter()

@@ -4,6 +4,7 @@
 //! A suggestion is skipped if its effect is already there, however that came about.
 
 use super::expectations::was_printed;
+use crate::model::ParsedCommand;
 use crate::{
     Session,
     analysis::{self, newest_state},
@@ -174,7 +175,7 @@ impl Session {
             Some(endpoint) => analysis::fallback_for_endpoint(self.scene.world(), endpoint),
             None => self.fallback_for_new_shell(),
         };
-        match alternative.filter(|_| line.starts_with("etcdctl ")) {
+        match alternative.filter(|_| ParsedCommand::new(&line).leading_etcdctl().is_some()) {
             Some(alternative) => self.command_with_endpoints(shell, &line, &alternative.endpoint),
             None => line,
         }

@@ -65,8 +65,8 @@ fn classify(result: &Result<Response, Error>, trail: Option<&Trail>) -> Option<R
                 .is_none_or(|trail| trail.entry.is_none())
                 .then_some(RequestOutcome::Unknown);
         }
-        Err(error) if has_changes => RequestOutcome::AppliedWithError(error.to_string()),
-        Err(error) => RequestOutcome::Rejected(error.to_string()),
+        Err(error) if has_changes => RequestOutcome::AppliedWithError(error.clone()),
+        Err(error) => RequestOutcome::Rejected(Some(error.clone())),
     })
 }
 
@@ -143,7 +143,8 @@ impl Scene {
                 outcomes.write = Some((entry.map_or(applied, |(_, index)| index), outcome));
             }
         } else if let Ok(Response::Range(range)) = result
-            && self.has_command_argument(run, "get")
+            // A lock or an election also reads, but the user did not ask for that.
+            && exchange.sender.verb == "get"
         {
             let version = |kv: &KeyValue| (kv.key.clone(), kv.mod_revision.cast_unsigned());
             let read = ReadResult {
@@ -175,12 +176,5 @@ impl Scene {
             member: self.world.member_index(NodeId(header.member_id))?,
             value: range.kvs.iter().find(is_stale)?.value.clone(),
         })
-    }
-
-    /// Returns whether the command line of `run` has this argument. It tells a request that the user
-    /// asked for from one that a lock or an election makes internally.
-    pub(crate) fn has_command_argument(&self, run: u64, argument: &str) -> bool {
-        self.command_of_run(run)
-            .is_some_and(|command| command.text.split(' ').any(|word| word == argument))
     }
 }

@@ -173,6 +173,10 @@ impl Scene {
     /// replaces all ended ones.
     fn add_watch_record(&self, records: &mut Vec<WatchRecord>, watcher: &ClientWatcher<'_>) {
         let (run, request) = (watcher.owner.0, watcher.asked);
+        // A lock or an election also watches a key, but the user did not ask for that.
+        let is_watch_command = (self.shells())
+            .flat_map(|shell| shell.running.iter().chain(&shell.background))
+            .any(|command| command.run == run && command.stream_verbs.contains(&"watch"));
         let mut record = WatchRecord {
             shell: self
                 .command_of_run(run)
@@ -185,7 +189,7 @@ impl Scene {
             awaited: awaited_revision(watcher),
             run,
             stream: watcher.key,
-            is_kept: !request.range_end.is_empty() || self.has_command_argument(run, "watch"),
+            is_kept: !request.range_end.is_empty() || is_watch_command,
         };
         let is_resumable = |old: &WatchRecord| {
             !old.is_active()

@@ -344,6 +344,7 @@ impl Scene {
             title: shell::tab_title_for(&record.parsed),
             record,
             program,
+            stream_verbs: Set::new(),
             renewed_leases: Set::new(),
             foreign_addresses: units::Map::new(),
             started_at: now,

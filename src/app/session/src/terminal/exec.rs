@@ -233,17 +233,21 @@ impl Session {
             .map_or(0, |shell| shell.transcript.next_id())
     }
 
-    /// Returns the last request of the ticket's command, with its response if it has succeeded.
+    /// Returns the last request of the ticket's command, with its result if that has arrived.
     pub fn last_call(
         &self,
         ticket: &Ticket,
-    ) -> Option<(&forms::ClientRequest, Option<&etcd::api::Response>)> {
+    ) -> Option<(
+        &forms::ClientRequest,
+        Option<Result<&etcd::api::Response, &etcd::api::Error>>,
+    )> {
         let exchanges = self.scene.exchanges.iter_from(&(ticket.run, 0));
         let (_, exchange) = exchanges
             .take_while(|(key, _)| key.0 == ticket.run)
             .last()?;
         let response = match &exchange.response {
-            Some(Ok(forms::ClientResponse::Response(response))) => Some(response),
+            Some(Ok(forms::ClientResponse::Response(response))) => Some(Ok(response)),
+            Some(Err(error)) => Some(Err(error)),
             _ => None,
         };
         Some((&exchange.request, response))

@@ -21,6 +21,19 @@ use units::{LeaseId, List, Micros, Set, StateHash};
 /// one is named.
 pub const FIRST_SHELL: &str = "shell 1";
 
+/// The start of the names that the app gives to the user's shells.
+pub(crate) const DEFAULT_NAME_PREFIX: &str = "shell ";
+
+/// Returns the `2` of `shell 2`, or `None` if a lesson, a script or the user chose the name.
+pub fn shell_number(name: &str) -> Option<&str> {
+    name.strip_prefix(DEFAULT_NAME_PREFIX)
+}
+
+/// Returns whether the app named the shell, which makes it one of the user's own.
+pub fn is_numbered_shell(name: &str) -> bool {
+    shell_number(name).is_some()
+}
+
 /// The shells in which a session is set up. When one closes, the console starts anew.
 pub(crate) const SETUP_SHELL: &str = "author";
 pub(crate) const KUBEADM_SETUP_SHELL: &str = "kubeadm";
@@ -86,6 +99,8 @@ pub(crate) struct RunningCommand {
     pub(crate) record: Arc<CommandRecord>,
     pub(crate) title: String,
     pub(crate) program: Interpreter,
+    /// The [`::shell::Sender::verb`] of each program that has opened a stream.
+    pub(crate) stream_verbs: Set<&'static str>,
     /// The leases that this command has renewed through a keep-alive stream.
     pub(crate) renewed_leases: Set<LeaseId>,
     /// The addresses outside the cluster that the command's Go programs have used, each with the member

@@ -131,7 +131,7 @@ impl Session {
     pub fn shell_copy(&self, original: &str) -> (Input, String) {
         let is_spare = |shell: &&Shell| {
             shell.name != original
-                && shell.name.starts_with("shell ")
+                && crate::is_numbered_shell(&shell.name)
                 && shell.is_vacant()
                 && (shell.was_left || shell.last.is_none())
         };

@@ -3,6 +3,7 @@
 use super::{Branch, BranchReplay, Replay, ReplayTarget};
 use crate::{
     Session,
+    model::{ParsedCommand, Program},
     scene::Scene,
     terminal::shell::Shell,
     view::{Line, LineKind},
@@ -29,10 +30,11 @@ impl Session {
         let here = self.scene.shell(shell)?;
         let typed = here.transcript.lines_from(line).next()?;
         // Output from Redis and from the node's programs does not depend on etcd's release.
-        let program = typed.text.split_whitespace().find(|word| *word != "sudo");
-        let is_node_program = program.is_some_and(::shell::is_kubernetes_node_program)
-            && !typed.text.contains("etcdctl");
-        if is_node_program || typed.text.contains("redis-cli") {
+        let command = ParsedCommand::new(crate::commands::strip_prompt(&typed.text));
+        let is_node_program = command.runs(Program::NodeProgram)
+            && !command.runs(Program::Etcdctl)
+            && !command.runs(Program::Etcdutl);
+        if is_node_program || command.runs(Program::RedisCli) {
             return None;
         }
         let time = typed.time;

@@ -1,6 +1,7 @@
 //! What clients got from the store: the outcomes of their requests, and the events of their watches.
 
 use bytes::Bytes;
+use etcd::api::Error;
 
 use super::WatchRow;
 
@@ -8,11 +9,11 @@ use super::WatchRow;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RequestOutcome {
     Applied,
-    /// The write changed nothing. Holds the error, which is empty if no client has received it.
-    Rejected(String),
+    /// The write changed nothing. Holds the error, if a client has received it.
+    Rejected(Option<Error>),
     /// The client got this error, but the store changed. etcd does that with a write that is found
     /// to exceed the quota only when it is applied.
-    AppliedWithError(String),
+    AppliedWithError(Error),
     DeletedNothing,
     /// A transaction ran its success branch or its failure branch.
     Branch {

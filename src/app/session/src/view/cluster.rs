@@ -222,6 +222,8 @@ pub struct Message {
     /// The first index of each term among the message's entries.
     pub terms: Vec<(Index, Term)>,
     pub term: Term,
+    /// Whether the batch has a response that refuses a vote or a pre-vote.
+    pub refuses_vote: bool,
     /// The individual messages in the batch, starting with the most significant one, which gives
     /// the batch its label. Never empty.
     pub parts: Vec<MessagePart>,

@@ -106,6 +106,7 @@ pub fn start_command(
         context.write(Output::Err, OutputRole::UsageError, lines);
         Failure::silent(Failure::ERROR)
     })?;
+    context.verb = command.path;
     let parse_info = command.parse_info();
     if let Some(deprecation) = parse_info.deprecated {
         let name = command.name();

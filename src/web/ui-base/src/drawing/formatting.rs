@@ -4,6 +4,7 @@
 //! actual one.
 
 use crate::drawing::geometry::text::elide_middle;
+use session::model::{ParsedCommand, Program};
 use units::Micros;
 
 /// Formats a time in seconds with three decimals: `27.218`.
@@ -107,9 +108,18 @@ const MAX_COMMAND_CHARS: usize = 24;
 /// Returns a short label for a command: as many of its arguments as fit, without `etcdctl` and
 /// flags.
 pub fn short_command_label(text: &str) -> String {
-    let line = text.lines().next().unwrap_or_default();
-    let args = line.split_whitespace();
-    let args = args.filter(|arg| !arg.starts_with('-') && *arg != "etcdctl");
+    let mut line = text.lines().next().unwrap_or_default().to_owned();
+    // Blanking keeps the other ranges valid.
+    for each in ParsedCommand::new(&line).invocations() {
+        let name = each
+            .name
+            .iter()
+            .filter(|_| each.program == Program::Etcdctl);
+        for range in name.chain(each.flags.iter().map(|flag| &flag.range)) {
+            line.replace_range(range.clone(), &" ".repeat(range.len()));
+        }
+    }
+    let args = line.split_whitespace().filter(|arg| !arg.starts_with('-'));
     let mut name = String::new();
     for arg in args {
         if !name.is_empty() && name.len() + arg.len() >= MAX_COMMAND_CHARS {

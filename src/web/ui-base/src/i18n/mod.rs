@@ -147,7 +147,7 @@ impl Strings {
     /// Translates a default shell name, so that `shell 2` becomes `终端 2` in Chinese. Custom names
     /// are returned unchanged.
     pub fn shell_name(&self, name: &str) -> String {
-        match name.strip_prefix("shell ") {
+        match session::shell_number(name) {
             Some(number) => (self.labels.shell)(number),
             None => name.to_owned(),
         }

@@ -168,6 +168,9 @@ pub fn describe_outcome(
     })
 }
 
+/// The classes of a delete that found no key.
+pub const UNCHANGED_TINT: &str = "tint-none no-effect";
+
 /// Adapts a log entry's label and color class to its outcome. The style sheet strikes out an entry
 /// that had no effect.
 pub fn mark_outcome(
@@ -176,7 +179,7 @@ pub fn mark_outcome(
 ) -> (String, &'static str) {
     match outcome {
         Some(RequestOutcome::Rejected(_)) => (label, REJECTED_TINT),
-        Some(RequestOutcome::DeletedNothing) => (label, "tint-none no-effect"),
+        Some(RequestOutcome::DeletedNothing) => (label, UNCHANGED_TINT),
         Some(RequestOutcome::Branch {
             succeeded: true, ..
         }) => ("txn: Then".to_owned(), tint),

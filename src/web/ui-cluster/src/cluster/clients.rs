@@ -184,14 +184,14 @@ pub(super) fn choose_clients(
         let label = match (staging, job) {
             (_, None) if is_left && !actor.is_busy => return None,
             (_, Some((job, name)))
-                if actor.shell.starts_with("shell ") && (is_left || staging.is_none()) =>
+                if session::is_numbered_shell(&actor.shell) && (is_left || staging.is_none()) =>
             {
                 label_job(job, name)
             }
             _ if actor.shell == own && host.is_learn_view() => {
                 plain(pane.words.picture().you.to_owned())
             }
-            (Some(staging), _) if !actor.shell.starts_with("shell ") => {
+            (Some(staging), _) if !session::is_numbered_shell(&actor.shell) => {
                 plain(staging.client_name(&actor.shell))
             }
             _ => ClientLabel {

@@ -15,6 +15,7 @@ use crate::diagram::{
 };
 use crate::{i18n::ClusterStrings as _, log::FIRST_LEADER_TERM};
 use lesson::{Target, puzzle::Move};
+use session::model::ParsedCommand;
 use session::view::{DroppedEntry, EntryAction, LogEntry, Member, Power, RequestOutcome};
 use sim::Delay;
 use ui_base::{
@@ -421,7 +422,8 @@ impl ClusterRenderer<'_> {
     fn dropped_entry_label(&self, member: usize) -> Option<(DroppedEntry, String, Point)> {
         let (layout, is_lesson) = (self.layout, self.staging.is_some());
         let entry = last_dropped_entry(self.pane, member, is_lesson)?;
-        let command = entry.asked.trim_start_matches("etcdctl ");
+        let parsed = ParsedCommand::new(&entry.asked);
+        let command = parsed.short_name();
         if self.is_playground {
             let text = elide_middle(command, overview::label_columns(layout));
             let at = overview::label_center(layout, member, 1, &text)?;

@@ -67,43 +67,43 @@ impl ClusterRenderer<'_> {
         self.is_playground.then_some(columns)
     }
 
-    pub(super) fn label_for_put(&self, key: &[u8], value: &[u8]) -> String {
+    /// Returns the label of a put, and whether it has the whole key.
+    pub(super) fn label_for_put(&self, key: &[u8], value: &[u8]) -> (String, bool) {
         if let Some(columns) = self.label_columns() {
             let value = formatting::elide_value(value, columns);
             let label = format!("{} = {value}", formatting::escape_key(key));
             let fits = text::elide_middle(&label, columns) == label;
-            return if fits { label } else { value };
+            return (if fits { label } else { value }, fits);
         }
         let (members, width) = (self.layout.members.len(), self.layout.size.w);
 
         // A few letters each of the key and the value would identify neither.
         if members > 3 && width < CROWDED_WIDTH {
-            return formatting::elide_value(
-                value,
-                if self.layout.is_phone_sized() { 8 } else { 13 },
-            );
+            let value =
+                formatting::elide_value(value, if self.layout.is_phone_sized() { 8 } else { 13 });
+            return (value, false);
         }
         let max_chars = if members <= 3 && width > 600.0 { 15 } else { 9 };
         let value = formatting::elide_value(value, max_chars - 1);
-        let label = format!("{} = {value}", formatting::shorten_key(key, max_chars));
+        let short_key = formatting::shorten_key(key, max_chars);
+        let label = format!("{short_key} = {value}");
         // Two labels must fit side by side.
         let fits =
             text::mono_width(&label, self.layout.font_size) + 16.0 <= self.layout.size.w / 2.0;
         if fits && !self.layout.is_phone_sized() {
-            label
+            (label, short_key == formatting::escape_key(key))
         } else {
-            value
+            (value, false)
         }
     }
 
     /// Returns the label of a log entry and the CSS class that colors it.
     pub(super) fn entry_label_and_tint(&self, entry: &LogEntry) -> (String, &'static str) {
         let plain = if let EntryAction::Put { key, value } = &entry.action {
-            let label = self.label_for_put(key, value);
+            let (label, has_key) = self.label_for_put(key, value);
             // The store picture has the rest of a write that does not fit.
             // In the playground, a value without its key would look like the member's address or name.
-            let lacks_key = self.is_playground
-                && !label.starts_with(&format!("{} = ", formatting::escape_key(key)));
+            let lacks_key = self.is_playground && !has_key;
             let revision = entry
                 .revision
                 .filter(|_| self.staging.is_none() && (lacks_key || label.contains('…')));
@@ -203,15 +203,10 @@ impl ClusterRenderer<'_> {
             (MessageKind::Vote, _) => {
                 self.render_rounded_label("learn-vote", self.words.vote_request)
             }
-            (MessageKind::VoteResponse, _) => {
-                let mut fields = message.parts.iter().flat_map(|part| &part.fields);
-                let is_rejected = fields
-                    .any(|(name, value)| name.eq_ignore_ascii_case("reject") && value == "true");
-                self.render_rounded_label(
-                    "learn-vote",
-                    self.words.vote_answers[usize::from(is_rejected)],
-                )
-            }
+            (MessageKind::VoteResponse, _) => self.render_rounded_label(
+                "learn-vote",
+                self.words.vote_answers[usize::from(message.refuses_vote)],
+            ),
             (MessageKind::PreVote | MessageKind::PreVoteResponse, _) => dot("learn-ballot"),
             (MessageKind::Heartbeat | MessageKind::HeartbeatResponse, _) => return None,
             (MessageKind::AppendResponse, _)
@@ -295,7 +290,7 @@ impl ClusterRenderer<'_> {
     fn render_client_message(&self, content: &ClientContent) -> Drawing {
         match content {
             ClientContent::Put { key, value } => self.render_boxed_label(
-                (self.label_for_put(key, value), labels::tint_class(key)),
+                (self.label_for_put(key, value).0, labels::tint_class(key)),
                 ORIGIN,
                 false,
             ),

@@ -123,14 +123,15 @@ impl Table<'_> {
         let label = match &entry.action {
             _ if self.size.w > NARROW_WIDTH || !self.is_in_panel() => label,
             EntryAction::NewLeader => self.pane.words.log().elected.to_owned(),
+            // This includes the label of a transaction's branch.
             _ if label.chars().count() <= NARROW_LABEL_CHARS => label,
-            EntryAction::Put { key, .. } if label.starts_with("put ") => {
+            EntryAction::Put { key, .. } => {
                 format!("put {}", shorten_key(key, 7))
             }
-            EntryAction::Delete { key } if label.starts_with("del ") => {
+            EntryAction::Delete { key } => {
                 format!("del {}", shorten_key(key, 7))
             }
-            EntryAction::Grant { letter, .. } if label.starts_with("grant ") => {
+            EntryAction::Grant { letter, .. } => {
                 format!("grant {letter}")
             }
             _ => label,
@@ -303,7 +304,7 @@ impl Table<'_> {
             self.pane.words.log(),
             tints.contains(&labels::REJECTED_TINT),
         );
-        tints.retain(|tint| !tint.contains("no-effect"));
+        tints.retain(|tint| ![labels::REJECTED_TINT, labels::UNCHANGED_TINT].contains(tint));
         if self.is_compact() {
             tints = vec!["term-odd", "term-even"];
         }

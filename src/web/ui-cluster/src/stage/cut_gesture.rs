@@ -33,6 +33,8 @@ const DRAG_THRESHOLD: f64 = 6.0;
 pub struct CutPlan {
     /// The groups of members that could still reach each other afterward.
     pub groups: Vec<Vec<usize>>,
+    /// The working links that the line crosses. `None` if cutting them splits a group.
+    links: Option<Vec<(usize, usize)>>,
     /// The `sim` commands that apply the cut. Empty if the line crosses no working link.
     pub commands: Vec<String>,
 }
@@ -54,13 +56,18 @@ pub fn plan_link_cuts_for_dragged_line(
     let before = connected_groups(view, &[]);
     let groups = connected_groups(view, &pairs);
     let name = |index: usize| view.member_name(index);
-    let commands = if groups.len() > before.len() {
+    let is_partition = groups.len() > before.len();
+    let commands = if is_partition {
         vec![format!("sim partition {}", format_groups(view, &groups))]
     } else {
         let cut = |(low, high): &(usize, usize)| format!("sim cut {} {}", name(*low), name(*high));
         pairs.iter().map(cut).collect()
     };
-    CutPlan { groups, commands }
+    CutPlan {
+        groups,
+        links: (!is_partition).then_some(pairs),
+        commands,
+    }
 }
 
 /// Renders the line being dragged, with a tooltip that describes its effect.
@@ -70,15 +77,21 @@ pub fn render_cut_preview(
     (a, b): (Point, Point),
     strings: &'static Strings,
 ) -> Html {
-    let CutPlan { groups, commands } = plan_link_cuts_for_dragged_line(view, layout, a, b);
-    let captions = match commands.first() {
-        None => vec![strings.stage().draw_across.to_owned()],
-        Some(first) if first.starts_with("sim cut") => {
-            let ends = |text: &String| text.replace("sim cut ", "").replace(' ', " – ");
-            let cut: Vec<String> = commands.iter().map(ends).collect();
+    let CutPlan {
+        groups,
+        links,
+        commands,
+    } = plan_link_cuts_for_dragged_line(view, layout, a, b);
+    let captions = match links.as_deref() {
+        Some([]) => vec![strings.stage().draw_across.to_owned()],
+        Some(links) => {
+            let ends = |&(low, high): &(usize, usize)| {
+                format!("{} – {}", view.member_name(low), view.member_name(high))
+            };
+            let cut: Vec<String> = links.iter().map(ends).collect();
             vec![(strings.stage().cuts)(&cut.join(strings.stage().comma))]
         }
-        Some(_) => describe_quorums(view, &groups, strings),
+        None => describe_quorums(view, &groups, strings),
     };
     let width = captions
         .iter()

@@ -239,9 +239,16 @@ fn render_caption(node: &MemberNode, center: Point) -> Option<Html> {
     })
 }
 
+/// What the text under a member's name shows.
+enum SubtitleKind {
+    RoleOrVotes,
+    Index,
+    TermAndIndex,
+}
+
 /// Returns the text under a member's name. The shape already shows the role, so the role gives way
 /// to votes, or to the term and last index, when the caption has no room for them.
-fn subtitle(node: &MemberNode) -> String {
+fn subtitle(node: &MemberNode) -> (String, SubtitleKind) {
     let (member, lines) = (
         &node.member,
         node.caption().map_or(0, |caption| caption.lines),
@@ -249,27 +256,32 @@ fn subtitle(node: &MemberNode) -> String {
     // The name of a pre-candidate's role is too long for its shape.
     let shows_votes = lines < 2 || member.role == Role::PreCandidate;
     match votes::vote_tally(node).or_else(|| votes::voted_for_label(node)) {
-        Some(votes) if shows_votes => votes,
-        _ if lines > 0 || member.power != Power::Up => role_label(member, node.strings).to_owned(),
+        Some(votes) if shows_votes => (votes, SubtitleKind::RoleOrVotes),
+        _ if lines > 0 || member.power != Power::Up => (
+            role_label(member, node.strings).to_owned(),
+            SubtitleKind::RoleOrVotes,
+        ),
         _ if node.layout.radius < ROLE_RADIUS && member.last_index.0 > 99 => {
-            member.last_index.to_string()
+            (member.last_index.to_string(), SubtitleKind::Index)
         }
-        _ => format!("{} {}", member.term, member.last_index),
+        _ => (
+            format!("{} {}", member.term, member.last_index),
+            SubtitleKind::TermAndIndex,
+        ),
     }
 }
 
 /// Renders the areas that open the glossary entries for a member's subtitle, which its button covers.
 fn render_subtitle_terms(node: &MemberNode, state: &str) -> Html {
-    let (subtitle, member) = (subtitle(node), &node.member);
     let area = |x: i32, width: i32, term: Option<FieldTerm>| {
         html! { <rect class="member-role" x={x.to_string()} y="3" width={width.to_string()} height="13" data-explains={term.map(FieldTerm::name)} /> }
     };
-    if subtitle == member.last_index.to_string() {
-        area(-22, 44, Some(FieldTerm::Index))
-    } else if subtitle == format!("{} {}", member.term, member.last_index) {
-        html! { <>{ area(-22, 20, Some(FieldTerm::Term)) }{ area(-2, 24, Some(FieldTerm::Index)) }</> }
-    } else {
-        area(-22, 44, FieldTerm::from_name(state))
+    match subtitle(node).1 {
+        SubtitleKind::Index => area(-22, 44, Some(FieldTerm::Index)),
+        SubtitleKind::TermAndIndex => {
+            html! { <>{ area(-22, 20, Some(FieldTerm::Term)) }{ area(-2, 24, Some(FieldTerm::Index)) }</> }
+        }
+        SubtitleKind::RoleOrVotes => area(-22, 44, FieldTerm::from_name(state)),
     }
 }
 
@@ -287,7 +299,7 @@ fn render_member_shape(node: &MemberNode) -> Html {
                 { render_timer_ring(node.layout.ring_radius(), progress, timeout) }
             }
             <g class={classes!("learn-member", state)}>
-                { for render_member_body(&node.layout, Point::default(), state, &member.name, &subtitle(node)) }
+                { for render_member_body(&node.layout, Point::default(), state, &member.name, &subtitle(node).0) }
             </g>
             if member.power == Power::Frozen {
                 <path class="badge-frozen" d="M-5-5v10M1-5v10"

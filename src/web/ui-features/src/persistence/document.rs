@@ -7,6 +7,7 @@ use std::fmt;
 
 use article::ArticleChecker;
 use lesson::stored::current_name;
+use session::model::ParsedCommand;
 use session::{
     Input, Session,
     play::{CUSTOM_LESSON_FILE, LessonSource},
@@ -139,7 +140,8 @@ fn command_line(input: &Input) -> Option<String> {
     let line = line.trim().lines().next()?;
     let (word, _) = line.split_once([' ', '.'])?;
     let mut known = PROGRAMS.split(' ').chain(ctl::command_names());
-    let text = line.trim_start_matches("etcdctl ").chars();
+    let command = ParsedCommand::new(line);
+    let text = command.short_name().chars();
     known
         .any(|name| name == word)
         .then(|| text.take(MAX_COMMAND_CHARS).collect())

@@ -69,7 +69,7 @@ impl Host {
     /// Shows the user's shell, or a copy if that cannot take a command, and returns its name. Shells
     /// with a custom name are left to the lesson or script that opened them.
     pub fn show_available_shell(&self) -> String {
-        let own = Some(active_shell_name(self)).filter(|name| name.starts_with("shell "));
+        let own = Some(active_shell_name(self)).filter(|name| session::is_numbered_shell(name));
         let name = own.unwrap_or_else(|| self.read(|session| session.prompt_shell().to_owned()));
         if self.is_taken(&name) || !self.takes_commands(&name) {
             return self.continue_in_copy(&name);

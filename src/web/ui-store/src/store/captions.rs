@@ -96,11 +96,11 @@ impl StoreDiagram<'_> {
         let (outcome, strings) = (self.activity.outcome.as_ref()?, self.strings);
         let (kind, summary) = labels::describe_outcome(outcome, strings.labels)?;
         let changed = match outcome {
-            RequestOutcome::Rejected(error) | RequestOutcome::AppliedWithError(error) => {
-                return Some((
-                    kind,
-                    (strings.with_error)(summary, error.trim_start_matches("etcdserver: ")),
-                ));
+            RequestOutcome::Rejected(Some(error)) | RequestOutcome::AppliedWithError(error) => {
+                return Some((kind, (strings.with_error)(summary, &error.short_message())));
+            }
+            RequestOutcome::Rejected(None) => {
+                return Some((kind, (strings.with_error)(summary, "")));
             }
             RequestOutcome::Branch {
                 has_changes: true, ..

@@ -127,7 +127,7 @@ fn describe(preview: &Preview, words: &Strings) -> Vec<String> {
             *voters,
             *has_quorum,
         )],
-        Effect::Error(error) => vec![(strings.fails)(error.trim_start_matches("etcdserver: "))],
+        Effect::Error(error) => vec![(strings.fails)(&error.short_message())],
     }
 }
 

@@ -77,7 +77,7 @@ fn lane_name(lane: &WatchLane, all: &[WatchLane]) -> String {
     if lane.shell.is_empty() || !all.iter().any(|other| is_similar(&other)) {
         return keys;
     }
-    if !lane.shell.starts_with("shell ") {
+    if !session::is_numbered_shell(&lane.shell) {
         return lane.shell.clone();
     }
     let is_running = |lane: &WatchLane| {

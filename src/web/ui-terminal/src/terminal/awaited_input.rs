@@ -4,8 +4,7 @@ use yew::prelude::*;
 
 use super::events::PromptEvents;
 use crate::i18n::TerminalStrings as _;
-use session::{Session, view::ShellState};
-use shell::grammar::simple_command_words;
+use session::{Session, model::Program, view::ShellState};
 use ui_base::{
     components::{Button, Size, Variant},
     platform::announce::Announcement,
@@ -35,14 +34,13 @@ pub(super) enum Reader {
 impl Reader {
     /// Returns the command that is reading in `shell`, if it is one of these.
     pub(super) fn in_shell(session: &Session, shell: &str) -> Option<Self> {
-        let title = session
-            .running_title(shell)
+        let command = session
+            .running_command(shell)
             .filter(|_| session.shell_state(shell) == Some(ShellState::Reading))?;
-        let words = simple_command_words(&title)?;
-        match *words
-            .iter()
-            .find(|word| **word != "etcdctl" && !word.starts_with('-'))?
-        {
+        let etcdctl = command
+            .simple()
+            .filter(|each| each.program == Program::Etcdctl)?;
+        match etcdctl.verb.as_deref()? {
             "put" => Some(Self::Put),
             "txn" => Some(Self::Transaction),
             _ => None,

@@ -11,6 +11,7 @@ use super::{
     wrap::{Keep, render_text_keeping_words_whole},
 };
 use crate::i18n::TerminalStrings as _;
+use session::model::{Invocation, ParsedCommand};
 use session::view::{HintKind, LeaseLabelHint, Line, LineKind, ShellState, TlsHint, Waiting};
 use ui_base::{
     command::UiCommand,
@@ -48,26 +49,22 @@ type CommandKey = (Micros, Option<i32>, String);
 
 /// Whether the command is a simple `put` or `get` that succeeded and printed output. Most commands
 /// are, and they need no hint lookup.
-fn is_simple_successful_put_or_get(rows: &[KeyedLine]) -> bool {
-    let line = &rows[0].1;
-    let text = line.text.strip_prefix("etcdctl ").unwrap_or(&line.text);
-    let (verb, rest) = text.split_once(' ').unwrap_or((text, ""));
-    let (key, value) = rest.split_once(' ').unwrap_or((rest, ""));
-    let quoted = |quote: char| {
-        let within = value
-            .strip_prefix(quote)
-            .and_then(|rest| rest.strip_suffix(quote));
-        within.is_some_and(|within| !within.contains(quote))
-    };
-    let is_single_argument = !value.contains(' ') || quoted('"') || quoted('\'');
-    let succeeded = line.did.as_ref().is_some_and(|did| did.exit == Some(0)) && key.is_ascii();
+fn is_simple_successful_put_or_get(parsed: &ParsedCommand, rows: &[KeyedLine]) -> bool {
+    let succeeded = rows[0]
+        .1
+        .did
+        .as_ref()
+        .is_some_and(|did| did.exit == Some(0));
     let printed = rows.get(1).is_some_and(|row| row.1.kind == LineKind::Out);
-    let simple = match verb {
-        "put" => is_single_argument && !value.is_empty() && value.is_ascii(),
-        "get" => value.is_empty(),
-        _ => false,
+    let is_simple = |command: &Invocation| {
+        let has_plain_operands = match command.operands.len() {
+            1 => command.is_etcdctl("get"),
+            2 => command.is_etcdctl("put"),
+            _ => false,
+        };
+        has_plain_operands && command.flags.is_empty()
     };
-    succeeded && simple && printed
+    succeeded && printed && parsed.text().is_ascii() && parsed.simple().is_some_and(is_simple)
 }
 
 /// Renders the hint for an entry's command, if it has one.
@@ -76,7 +73,7 @@ pub(super) fn render_hint(entry: &EntryRows<'_>) -> Option<Html> {
     let has_ended = command.did.as_ref().is_some_and(|did| did.exit.is_some());
     let state = || entry.host.read(|session| session.shell_state(entry.shell));
     let is_final = has_ended || state() == Some(ShellState::Holding) || is_stuck_on_tls(entry);
-    if entry.is_go || !is_final || is_simple_successful_put_or_get(entry.rows) {
+    if entry.is_go || !is_final || is_simple_successful_put_or_get(entry.parsed, entry.rows) {
         return None;
     }
     Some(render_hint_row(entry, &cached_hint(entry, command)?))
@@ -88,6 +85,12 @@ fn is_stuck_on_tls(entry: &EntryRows<'_>) -> bool {
     let shells = entry.host.read(Session::shells);
     let mut shells = shells.into_iter().filter(|shell| shell.name == entry.shell);
     shells.any(|shell| matches!(shell.waiting, Some(Waiting::Tls { .. })))
+}
+
+/// Whether the command has `--rev=?`, which an article writes for any revision.
+fn has_placeholder_revision(parsed: &ParsedCommand) -> bool {
+    let mut flags = parsed.invocations().iter().flat_map(|each| &each.flags);
+    flags.any(|flag| flag.name == "rev" && parsed.text()[flag.range.clone()].ends_with('?'))
 }
 
 /// Returns the hint for a command, computing it only on the first call.
@@ -110,10 +113,7 @@ fn cached_hint(entry: &EntryRows<'_>, line: &Line) -> Option<Hint> {
         if let Some((why, command)) = session.tls_hint(entry.shell, line.id) {
             return Some((Reason::Tls(why), command));
         }
-        // An article writes `--rev=?` for any revision.
-        if exit.is_some_and(|code| code != 0)
-            && line.text.split_whitespace().any(|word| word == "--rev=?")
-        {
+        if exit.is_some_and(|code| code != 0) && has_placeholder_revision(entry.parsed) {
             return Some((Reason::RevisionPlaceholder, None));
         }
         let hint = session.hint(entry.shell, line.id)?;
@@ -211,13 +211,16 @@ mod tests {
         ] {
             let command = row(LineKind::Command, text, Some(exit));
             assert_eq!(
-                is_simple_successful_put_or_get(&[command, out.clone()]),
+                is_simple_successful_put_or_get(&ParsedCommand::new(text), &[command, out.clone()]),
                 plain,
                 "{text}"
             );
         }
         // A `get` of a missing key prints nothing.
         let no_output = [row(LineKind::Command, "get hello", Some(0))];
-        assert!(!is_simple_successful_put_or_get(&no_output));
+        assert!(!is_simple_successful_put_or_get(
+            &ParsedCommand::new("get hello"),
+            &no_output
+        ));
     }
 }

@@ -10,7 +10,10 @@ use super::{
     paste::{PasteActions, PendingPaste},
     prompt::Props,
 };
-use session::view::{LineKind, ShellKind, ShellState};
+use session::{
+    model::Program,
+    view::{ShellKind, ShellState},
+};
 use ui_base::command::UiCommand;
 use ui_host::host::{OpenStatus, PlaybackClock, Session, initial_session};
 use units::normalize_text;
@@ -139,17 +142,10 @@ impl PromptEvents {
     /// text looks like shell commands, shows a preview instead, because etcdctl may be prompting
     /// for a password.
     fn paste_into_program(&self, text: &str) {
-        let shell = self
-            .props
-            .host
-            .read(|session| session.shell(&self.props.shell));
-        let lines = shell.map_or_else(Vec::new, |shell| shell.lines);
-        let line = lines
-            .iter()
-            .rev()
-            .find(|line| line.kind == LineKind::Command);
-        let is_etcdctl_reading =
-            line.is_some_and(|line| line.text.contains("etcdctl") && !line.text.contains("<<"));
+        let is_etcdctl_reading = self.props.host.read(|session| {
+            let command = session.running_command(&self.props.shell);
+            command.is_some_and(|command| command.runs(Program::Etcdctl))
+        });
         match paste::clean_program_input(text) {
             _ if !is_etcdctl_reading => self.submit_complete_lines(text),
             Some(input) => self.submit_complete_lines(&input),

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::{events::PromptEvents, pasting::LONG_LINE_BYTES};
 use crate::i18n::TerminalStrings as _;
 use paste::{Repair, RepairKind};
+use session::model::ParsedCommand;
 use session::view::{LineKind, ShellKind, ShellState};
 use ui_base::{
     components::{Button, Size, Variant},
@@ -16,8 +17,8 @@ impl PromptEvents {
         // An ordinary first command must not wait for code that the partial modules lack.
         let is_plain = text.is_ascii()
             && !text.contains(['{', '[', '('])
-            && !text
-                .trim_start_matches("etcdctl ")
+            && !ParsedCommand::new(text)
+                .short_name()
                 .starts_with(|ch: char| ch.is_ascii_uppercase());
         if is_plain || text.len() >= LONG_LINE_BYTES {
             return None;
@@ -31,7 +32,9 @@ impl PromptEvents {
             }
             let lines = session.shell_lines_from(&self.props.shell, 0);
             let command = lines.iter().rfind(|line| line.kind == LineKind::Command)?;
-            command.text.split(' ').find(|word| *word == "txn")?;
+            ParsedCommand::new(&command.text)
+                .runs_etcdctl("txn")
+                .then_some(())?;
             paste::repair_transaction_line(text)
         })
     }

@@ -14,8 +14,11 @@ use super::{
     write_outcome::{OutcomeContext, render_command_outcome_rows},
 };
 use crate::i18n::TerminalStrings as _;
-use etcd::api::Error;
-use session::{commands::is_get_command, view::LineKind};
+use etcd::api::Code;
+use session::{
+    model::ParsedCommand,
+    view::{CommandOutcome, LineKind},
+};
 use ui_base::{i18n::Strings, platform::announce::Announcement};
 use ui_host::{
     follow::SharedSelection,
@@ -30,6 +33,7 @@ pub(super) struct EntryRows<'a> {
     pub shell: &'a str,
     /// The name to show before the command, if there are several clients.
     pub client: Option<AttrValue>,
+    pub parsed: &'a ParsedCommand,
     /// Whether the shell takes Go statements.
     pub is_go: bool,
     /// The command, and then its output.
@@ -110,6 +114,15 @@ impl EntryRows<'_> {
         Some(html! { <span>{ &text }<Announcement first={true} {text} /></span> })
     }
 
+    /// Whether the command failed because it wrote with, or renewed, a lease that does not exist.
+    fn has_used_missing_lease(&self) -> bool {
+        let outcome = self.rows[0].1.did.as_ref().and_then(|did| did.outcome);
+        outcome == Some(CommandOutcome::RequestFailed(Code::NotFound))
+            && ["put", "txn", "lease keep-alive"]
+                .iter()
+                .any(|verb| self.parsed.runs_etcdctl(verb))
+    }
+
     /// Renders a note for two results that often confuse users: a successful read that printed nothing,
     /// and a "lease not found" error.
     fn render_note(&self, index: usize) -> Option<Html> {
@@ -123,11 +136,15 @@ impl EntryRows<'_> {
             && self.shows_command
             && succeeded
             && printed_nothing
-            && is_get_command(&line.text)
+            && self
+                .parsed
+                .simple()
+                .is_some_and(|command| command.is_etcdctl("get"))
         {
             strings.nothing_found
         } else if line.kind == LineKind::Err
-            && line.text.ends_with(&Error::LeaseNotFound.to_string())
+            && index + 1 == self.rows.len()
+            && self.has_used_missing_lease()
         {
             strings.lease_ended
         } else {

@@ -7,37 +7,27 @@ use yew::prelude::*;
 
 use super::{lines::KeyedLine, rows::EntryRows};
 use crate::i18n::TerminalStrings as _;
-use session::view::LineKind;
+use session::view::OutputRole;
 
 /// Usage text of up to this many lines is not folded, because folding would save no space.
 const MAX_UNFOLDED_LINES: usize = 3;
 
-/// The lines that usage text starts with, in both etcd releases.
-const USAGE_HEADINGS: [&str; 3] = ["Usage:", "NAME:", "USAGE:"];
-
 /// Returns the row ranges of the usage texts that follow an error and are long enough to fold.
 pub(super) fn find_usage_ranges(rows: &[KeyedLine]) -> Vec<RangeInclusive<usize>> {
-    let mut ranges = Vec::new();
-    let is_output = |index: usize| matches!(rows[index].1.kind, LineKind::Out | LineKind::Err);
-    let is_error = |index: usize| {
-        let text = &rows[index].1.text;
-        is_output(index) && (text.starts_with("Error: ") || text.starts_with("flag provided but"))
+    let role = |index: usize| rows[index].1.role;
+    let follows_error = |index: &usize| {
+        (role(index - 1), role(*index)) == (OutputRole::UsageError, OutputRole::Help)
     };
-    let mut index = 0;
-    while index < rows.len() {
-        let begins = USAGE_HEADINGS.contains(&rows[index].1.text.trim_end()) && is_output(index);
-        if !begins || index == 0 || !is_error(index - 1) {
-            index += 1;
-            continue;
-        }
-        let end = (index..rows.len()).take_while(|next| is_output(*next) && !is_error(*next));
-        let end = end.last().unwrap_or(index);
-        if end - index >= MAX_UNFOLDED_LINES {
-            ranges.push(index..=end);
-        }
-        index = end + 1;
-    }
-    ranges
+    let help_from = |start: usize| {
+        let help = (start..rows.len()).take_while(|index| role(*index) == OutputRole::Help);
+        help.last()
+            .filter(|end| end - start >= MAX_UNFOLDED_LINES)
+            .map(|end| start..=end)
+    };
+    (1..rows.len())
+        .filter(follows_error)
+        .filter_map(help_from)
+        .collect()
 }
 
 /// Lays out the rendered rows with their annotations, wrapping each usage text in a `<details>`
@@ -79,11 +69,11 @@ mod tests {
     use super::*;
     use session::view::Line;
 
-    fn keyed_rows(lines: &[(LineKind, &str)]) -> Vec<KeyedLine> {
-        let row = |(index, (kind, text)): (usize, &(LineKind, &str))| {
+    fn keyed_rows(lines: &[(OutputRole, &str)]) -> Vec<KeyedLine> {
+        let row = |(index, (role, text)): (usize, &(OutputRole, &str))| {
             let line = Line {
                 id: index as u64,
-                kind: *kind,
+                role: *role,
                 text: (*text).to_owned(),
                 ..Line::default()
             };
@@ -95,15 +85,15 @@ mod tests {
     #[test]
     fn only_usage_text_after_an_error_is_folded() {
         let help = [
-            (LineKind::Err, "Usage:"),
-            (LineKind::Err, "  etcdctl snapshot [command]"),
-            (LineKind::Err, ""),
-            (LineKind::Err, "Flags:"),
-            (LineKind::Err, "  -h, --help"),
+            (OutputRole::Help, "Usage:"),
+            (OutputRole::Help, "  etcdctl snapshot [command]"),
+            (OutputRole::Help, ""),
+            (OutputRole::Help, "Flags:"),
+            (OutputRole::Help, "  -h, --help"),
         ];
-        let command = [(LineKind::Command, "etcdctl snapshot restore a.db")];
-        let error = [(LineKind::Err, "Error: unknown flag: --data-dir")];
-        let next = [(LineKind::Command, "etcdctl get a")];
+        let command = [(OutputRole::Plain, "etcdctl snapshot restore a.db")];
+        let error = [(OutputRole::UsageError, "Error: unknown flag: --data-dir")];
+        let next = [(OutputRole::Plain, "etcdctl get a")];
         assert_eq!(
             find_usage_ranges(&keyed_rows(&[&command[..], &error, &help, &next].concat())),
             std::slice::from_ref(&(2..=6))

@@ -30,7 +30,7 @@ pub(super) fn lease_grants(session: &Session) -> Vec<(LeaseId, &str)> {
                 .find(|command| command.at <= event.at);
             grants.push((
                 event.lease,
-                command.map_or("", |command| &command.typed.text),
+                command.map_or("", |command| command.typed.parsed.short_name()),
             ));
         }
     }
@@ -91,10 +91,7 @@ fn events(session: &Session, counter: Counter, first_revision: u64) -> Events {
         }
         (Counter::Lease, _) => {
             for (number, (_, command)) in (1..).zip(lease_grants(session)) {
-                events.push((
-                    number,
-                    hash_of(command.trim_start_matches("etcdctl ").as_bytes(), b""),
-                ));
+                events.push((number, hash_of(command.as_bytes(), b"")));
             }
         }
     }

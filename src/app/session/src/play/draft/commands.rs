@@ -1,6 +1,7 @@
 //! Translates a session's journal into lesson commands.
 
 use super::waits::Wait;
+use crate::model::ParsedCommand;
 use crate::{ALL_MEMBERS, FIRST_SHELL, Input, Session, commands::format_fault, time::LeaseEvent};
 use lesson::{LEASE, LessonLine};
 use units::Micros;
@@ -40,14 +41,21 @@ pub(super) fn recorded_inputs(session: &Session) -> Vec<RecordedInput> {
         let mut typed = |shell: &str, text: &str| {
             let mut text = with_lease_placeholder(session, text.trim(), time);
             let endpoint = endpoints.iter().rfind(|(name, _)| *name == shell);
-            let is_simple = text.starts_with("etcdctl ") && !text.contains("--endpoints");
+            let parsed = ParsedCommand::new(&text);
+            let has_endpoints = parsed
+                .invocations()
+                .iter()
+                .any(|each| each.has_flag("endpoints"));
+            let etcdctl = parsed.leading_etcdctl().filter(|_| !has_endpoints);
             let endpoint = endpoint.and_then(|(_, endpoint)| match *endpoint {
-                ALL_MEMBERS if text.starts_with("etcdctl snapshot ") => None,
+                ALL_MEMBERS if etcdctl?.is_etcdctl("snapshot save") => None,
                 ALL_MEMBERS => all_members.as_deref(),
                 one => Some(one),
             });
-            if let Some(endpoint) = endpoint.filter(|_| is_simple) {
-                text = text.replacen("etcdctl ", &format!("etcdctl --endpoints={endpoint} "), 1);
+            if let Some((name, endpoint)) =
+                etcdctl.and_then(|each| each.name.as_ref()).zip(endpoint)
+            {
+                text.insert_str(name.end, &format!(" --endpoints={endpoint}"));
             }
             inputs.push(command(shell, text));
         };

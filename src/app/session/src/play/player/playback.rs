@@ -210,7 +210,7 @@ fn reader_shell(session: &mut Session) -> Result<String, Refusal> {
     };
     let idle = shells
         .iter()
-        .find(|shell| shell.name.starts_with("shell ") && shell.state == ShellState::Idle);
+        .find(|shell| crate::is_numbered_shell(&shell.name) && shell.state == ShellState::Idle);
     let name = idle.map_or_else(|| session.free_shell_name(), |shell| shell.name.clone());
     if idle.is_none() {
         session.apply_input(Input::OpenShell { name: name.clone() })?;

@@ -64,8 +64,8 @@ fn after_write(session: &Session, line: &str) -> Option<Session> {
         Some((state.store.revision(), leases))
     };
     let mut shells = session.shells().into_iter();
-    let shell =
-        shells.find(|shell| shell.state == ShellState::Idle && shell.name.starts_with("shell"))?;
+    let shell = shells
+        .find(|shell| shell.state == ShellState::Idle && crate::is_numbered_shell(&shell.name))?;
     let mut after = session.clone();
     let (shell, line) = (shell.name, line.to_owned());
     after

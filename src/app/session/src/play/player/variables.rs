@@ -65,7 +65,7 @@ pub(super) fn lesson_lease(session: &Session) -> Option<LeaseId> {
     let shells = session
         .shells()
         .into_iter()
-        .filter(|shell| !shell.name.starts_with("shell "));
+        .filter(|shell| !crate::is_numbered_shell(&shell.name));
     let granted = shells.filter_map(|shell| shell.lease).next_back();
     let mut leases = session.leases().leases.into_iter().map(|lease| lease.id);
     let live_lease = leases.find(|id| granted == Some(id.to_string()));

@@ -156,7 +156,15 @@ impl Game {
                     .scene
                     .command_records
                     .iter()
-                    .filter(|record| record.text.starts_with("etcdctl put w"))
+                    .filter(|record| {
+                        // The writes of earlier moves have the keys `w1`, `w2` and so on.
+                        let put = record
+                            .parsed
+                            .leading_etcdctl()
+                            .filter(|each| each.is_etcdctl("put"));
+                        let key = put.and_then(|put| put.operands.first());
+                        key.is_some_and(|key| record.parsed.text()[key.clone()].starts_with('w'))
+                    })
                     .count();
                 let open = session
                     .shell_state(&shell)

@@ -1,6 +1,7 @@
 //! Hints for `txn` input that etcdctl cannot parse, and for comparisons with surprising results.
 
 use super::invocation::{Invocation, format_command, make_hint};
+use crate::model::ParsedCommand;
 use crate::view::{Hint, HintKind};
 use etcd::api::{
     Compare, CompareResult, CompareTarget, Request, Response, TxnRequest, compare::TargetUnion,
@@ -146,9 +147,8 @@ fn is_request(line: &str) -> bool {
 
 /// Rewrites a request line to use etcdctl's verb. Returns `None` if the line is not a request.
 fn normalize_request(line: &str) -> Option<String> {
-    let line = line.trim().trim_end_matches(';');
-    let line = line.strip_prefix("etcdctl ").unwrap_or(line).trim_start();
-    let (verb, rest) = line.split_once(' ')?;
+    let request = ParsedCommand::new(line.trim().trim_end_matches(';'));
+    let (verb, rest) = request.short_name().split_once(' ')?;
     let verb = match verb.to_lowercase().as_str() {
         "put" | "set" => "put",
         "get" => "get",

@@ -16,6 +16,7 @@ use lesson::{
     Lesson, LessonSummary,
     lecture::{Content, OwnPart, Part, SLIDES},
 };
+use session::model::ParsedCommand;
 use session::{Input, Session, script::Style};
 use ui_base::{
     components::{Button, Field, Size},
@@ -219,7 +220,8 @@ fn save_demonstration(session: &Session, title: String, words: &Strings) -> Opti
     if let Some(Input::Submit { line, .. }) = commands().next().filter(|_| details.title.is_empty())
     {
         let first = elide_middle(
-            line.trim_start_matches("etcdctl ")
+            ParsedCommand::new(line)
+                .short_name()
                 .lines()
                 .next()
                 .unwrap_or_default(),

@@ -7,6 +7,7 @@ use super::{
     trial::{Attacker, Fix, Phase, Trial},
 };
 use lesson::{LessonErrorKind, puzzle::Move};
+use session::model::ParsedCommand;
 use session::play::puzzle::{Difference, Game, MoveError, Variant};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -271,7 +272,7 @@ impl LevelState {
             self.show(View::Board);
         }
         let mut game = self.shown_game();
-        match text.trim_start_matches("etcdctl ") {
+        match ParsedCommand::new(text).short_name() {
             _ if opens_transaction(text) => return,
             "help" => return self.notice = Some(Notice::Help),
             "undo" => return self.update(PuzzleAction::Undo),
@@ -386,7 +387,7 @@ impl LevelState {
 /// Whether the command would read a transaction from the keyboard. A move must be one input.
 pub(super) fn opens_transaction(text: &str) -> bool {
     matches!(
-        text.trim().trim_start_matches("etcdctl "),
+        ParsedCommand::new(text).short_name(),
         "txn" | "txn -i" | "txn --interactive"
     )
 }

@@ -67,7 +67,7 @@ impl<'a> Clients<'a> {
     fn is_own(&self, shell: &str) -> bool {
         match self.usage {
             Usage::Workbench => false,
-            Usage::Playground if self.has_single_prompt() => shell.starts_with("shell "),
+            Usage::Playground if self.has_single_prompt() => session::is_numbered_shell(shell),
             Usage::Playground | Usage::Following | Usage::Solving => {
                 self.pane.host.read(|session| {
                     [FIRST_SHELL, session.prompt_shell()].contains(&shell)
@@ -88,6 +88,7 @@ impl<'a> Clients<'a> {
     /// Returns the name to show with a shell's entries. The user's own go without one unless there
     /// are several clients.
     pub(super) fn label(&self, shell: &str) -> Option<AttrValue> {
-        (!self.choices.is_empty() || !shell.starts_with("shell ")).then(|| self.name(shell).into())
+        (!self.choices.is_empty() || !session::is_numbered_shell(shell))
+            .then(|| self.name(shell).into())
     }
 }

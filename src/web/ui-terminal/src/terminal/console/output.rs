@@ -144,6 +144,7 @@ pub(super) fn render_output(
         strings: words,
         shell: &output.shell,
         client: props.client.clone(),
+        parsed: &output.parsed,
         is_go: output.is_go,
         rows: &rows,
         find: &props.find,

@@ -130,7 +130,13 @@ impl TranscriptView<'_> {
         let (strings, all) = (self.pane.words.console(), &self.console.entries);
         let is_clear = |entry: &ConsoleEntry| {
             !entry.is_later
-                && output_of(entry).is_some_and(|output| output.command.text.trim() == "clear")
+                && output_of(entry).is_some_and(|output| {
+                    let command = output
+                        .parsed
+                        .simple()
+                        .filter(|command| command.operands.is_empty());
+                    command.and_then(|command| output.parsed.program_name(command)) == Some("clear")
+                })
         };
         let cleared = all
             .iter()
