@@ -211,7 +211,7 @@ fn quiz([right, wrong]: [&str; 2]) -> String {
     format!(
         "format 8\ntitle Quiz\nabout It is {right}.\nrecap {right}\nstep\ntitle Q\nask Which?\n\
          choice en {right}\nchoice zh {right}!\nholds printed {right}\nchoice en {wrong}\nchoice zh {wrong}!\nfeedback Not {wrong}.\n\
-         $ put a 1\nexpect put a\nthen {right}, of course.\nhighlight value a\nlabel {right}\n"
+         $ put a 1\nexpect put a\nthen {right}, of course.\nhighlight value a\nlabel {right}\ndepends values {right}\n"
     )
 }
 

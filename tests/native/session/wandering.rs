@@ -10,7 +10,7 @@ use std::{
 };
 
 use super::player::{all_lessons, load_lesson};
-use lesson::{Lesson, TOUR, parse};
+use lesson::{Lesson, TOUR, parse, stored::FORMAT_LINE};
 use session::{
     Input, Navigation, Seek, Session,
     play::{self, Difference, Player, Standing},
@@ -460,6 +460,98 @@ fn changed_value_is_never_restored_as_the_old_one() {
         reader.enter("put color purple"),
         Standing::OffScript(4, Difference::Key("color".to_owned()))
     );
+}
+
+/// Returns what each of a few detours after the first step breaks in a variant of `format-9.story`.
+fn broken_by_detours(text: &str) -> [Option<Difference>; 5] {
+    let lesson = parse("drinks", text).expect("a valid lesson");
+    let detours = [
+        "put menu/tea green",
+        "del size",
+        "del note",
+        "sim kill infra3",
+        "sim stop infra1; sleep 5; sim restart infra1; sleep 5",
+    ];
+    detours.map(|line| match Reader::open(&lesson, 1).enter(line) {
+        Standing::OffScript(_, difference) => Some(difference),
+        _ => None,
+    })
+}
+
+const FORMAT_9: &str = include_str!("../../data/format-9.story");
+
+fn differences_that_the_drinks_lesson_notices() -> [Option<Difference>; 5] {
+    let key = |name: &str| Some(Difference::Key(name.to_owned()));
+    [
+        key("menu/tea"),
+        key("size"),
+        None,
+        Some(Difference::Members),
+        Some(Difference::Leader),
+    ]
+}
+
+#[test]
+fn older_lesson_depends_on_what_its_text_mentions() {
+    assert_eq!(
+        broken_by_detours(FORMAT_9),
+        differences_that_the_drinks_lesson_notices()
+    );
+    let current = parse("drinks", FORMAT_9).expect("a valid lesson");
+    assert!(
+        current.steps[1]
+            .dependencies
+            .output
+            .contains(&"OK".to_owned())
+    );
+    for head in (1..=8)
+        .map(|format| format!("format {format}"))
+        .chain([String::new()])
+    {
+        let older = parse("drinks", &FORMAT_9.replace("format 9", &head)).expect("a valid lesson");
+        assert_eq!(older.steps, current.steps, "{head}");
+    }
+}
+
+#[test]
+fn only_declarations_decide_what_a_step_depends_on() {
+    let undeclared = FORMAT_9.replace("format 9", FORMAT_LINE);
+    assert_eq!(broken_by_detours(&undeclared), [const { None }; 5]);
+    let declared = undeclared
+        .replace(
+            "title Pay",
+            "title Pay\ndepends keys menu/tea size\ndepends values 'earl grey'",
+        )
+        .replace("show store", "show store\ndepends members leader term");
+    let reworded = declared
+        .replace(
+            "The `menu/tea` is `earl grey`, and the size is large.",
+            "Never mind the `note`.",
+        )
+        .replace(
+            "The leader is infra1, in term 2.",
+            "The first server still decides.",
+        );
+    for text in [declared, reworded] {
+        assert_eq!(
+            broken_by_detours(&text),
+            differences_that_the_drinks_lesson_notices(),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn invalid_declaration_is_reported_at_its_line() {
+    for line in [
+        "depends",
+        "depends keys",
+        "depends leader tea",
+        "depends output \"OK",
+    ] {
+        let text = format!("title T\nstep\ntitle S\n{line}\n$ put a 1\nexpect put a");
+        assert_eq!(parse("a", &text).expect_err(line).line, 4, "{line}");
+    }
 }
 
 #[test]

@@ -6,6 +6,7 @@
 mod answers;
 mod client;
 mod course;
+mod dependencies;
 mod disabled_rule;
 mod door;
 mod error;
@@ -32,6 +33,7 @@ pub use client::{ClientCondition, Report};
 pub use course::{
     CORE, FIGURES, FILES, LessonSummary, Part, TOUR, lesson_for_rule, lesson_summaries,
 };
+pub use dependencies::Dependencies;
 pub use disabled_rule::{DISABLED_RULE_SUFFIX, base_lesson_name, is_in_course, lesson_file_name};
 pub use door::Door;
 pub use error::{LessonError, LessonErrorKind, SourceLine};

@@ -1,6 +1,8 @@
 //! A parsed lesson file.
 
-use super::{Citation, Expect, Figure, Highlight, Pace, Picture, SourceLine, Stage, Task};
+use super::{
+    Citation, Dependencies, Expect, Figure, Highlight, Pace, Picture, SourceLine, Stage, Task,
+};
 
 /// The placeholder in a lesson's commands for the lease granted last.
 pub const LEASE: &str = "$LEASE";
@@ -107,6 +109,7 @@ pub struct Step {
     pub highlights: Vec<Highlight>,
     pub pace: Pace,
     pub conditions: Vec<CaptionCondition>,
+    pub dependencies: Dependencies,
     pub citations: Vec<Citation>,
     pub task: Option<Task>,
 }

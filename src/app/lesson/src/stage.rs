@@ -1,7 +1,10 @@
 //! The stages of a step, and the keywords that describe them. A stage is one screen of the Learn
 //! view: a caption, and what happens when the reader presses its button.
 
-use super::{CaptionCondition, Highlight, LessonErrorKind, LessonLine, Picture, SourceLine, Text};
+use super::{
+    CaptionCondition, Dependencies, Highlight, LessonErrorKind, LessonLine, Picture, SourceLine,
+    Text,
+};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Stage {
@@ -19,6 +22,7 @@ pub struct Stage {
     /// Whether the simulation keeps running while the caption is shown.
     pub flows: bool,
     pub conditions: Vec<CaptionCondition>,
+    pub dependencies: Dependencies,
     pub at: SourceLine,
 }
 
@@ -97,6 +101,7 @@ impl Stage {
             ("pace", _) => return Err(LessonErrorKind::Form("pace slow, pace fast")),
             ("time", ["flows"]) => self.flows = true,
             ("time", _) => return Err(LessonErrorKind::Time),
+            ("depends", _) => self.dependencies.parse_line(rest)?,
             ("highlight", _) => self.highlights.push(Highlight::parse(rest, at)?),
             ("until", _) => {
                 self.until = parse_until(&tokens).ok_or(LessonErrorKind::Form(UNTIL_USAGE))?;

@@ -1,5 +1,5 @@
 # The tour of the Learn view. docs/writing-lessons.md describes the format.
-format 9
+format 10
 title en The tour
 title zh 导览
 client en web server
@@ -41,6 +41,7 @@ title en Write twice more
 title zh 再写两次
 say en Every server holds the whole store, but is labeled only with the last write. Give `hello` a new value, and watch what happens to the old one.
 say zh 每台服务器都有完整的“存储”，标签上只显示最近一次写入。给 `hello` 写入新值，看看旧值会怎样。
+depends keys hello
 highlight key hello
 label key
 highlight value hello
@@ -55,6 +56,7 @@ title en Nothing was overwritten
 title zh 旧值没有被覆盖
 say en Every change gets the next number, called a **revision**. All keys share one counter, which starts at 1. Select `hello` to see what changed.
 say zh 每次修改都会得到一个递增的版本号，叫作 **revision**，所有 key 共用，从 1 开始。点一下 `hello`，看看改了什么。
+depends keys hello
 highlight old hello
 label en old value, still kept
 label zh 旧值仍然保留

@@ -5,9 +5,9 @@ mod student_copy;
 mod task;
 
 use super::{
-    CaptionCondition, Choice, Citation, Database, Expect, Highlight, Lesson, LessonError,
-    LessonErrorKind, LessonLine, Pace, Picture, Reference, Renumber, SourceLine, Stage,
-    StageAction, Step, Text, fill_numbers,
+    CaptionCondition, Choice, Citation, Database, Dependencies, Expect, Highlight, Lesson,
+    LessonError, LessonErrorKind, LessonLine, Pace, Picture, Reference, Renumber, SourceLine,
+    Stage, StageAction, Step, Text, fill_numbers,
     numbers::{fill_fixed_numbers, find_literal_numbers},
     stage::split_shell_prefix,
     stored,
@@ -57,6 +57,7 @@ pub(super) fn parse_with_numbers(
 ) -> Result<Lesson, LessonError> {
     let mut parser = LessonParser::new(file);
     parser.parse_lines(&stored::upgrade(text)?, renumber)?;
+    stored::add_missing_dependencies(&mut parser.lesson, text);
     parser.lesson.supply_programs([]);
     parser.lesson.source = Some(text.to_owned());
     parser.at = SourceLine(text.lines().count().max(1));
@@ -208,6 +209,7 @@ impl LessonParser {
             }
             // `stored::upgrade` has read this line.
             "format" if self.section == Section::Head => {}
+            "depends" => self.current_step()?.0.dependencies.parse_line(rest)?,
             "while" => {
                 let (step, at) = self.current_step()?;
                 let condition = CaptionCondition {
@@ -590,7 +592,8 @@ fn find_step_error(step: &Step) -> Option<LessonErrorKind> {
         || !step.says.is_empty()
         || question.is_some()
         || !step.shown.is_empty()
-        || !step.highlights.is_empty();
+        || !step.highlights.is_empty()
+        || step.dependencies != Dependencies::default();
     // A step with `expect reached` needs no commands, because it follows an earlier step's put.
     let follows_put = step
         .expects

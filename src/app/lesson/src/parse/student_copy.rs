@@ -78,7 +78,9 @@ impl LessonParser {
                 FeedbackOwner::Rule | FeedbackOwner::Mistake => Role::Public,
                 FeedbackOwner::Choice => Role::Explanation,
             },
-            ("about" | "recap" | "holds" | "then" | "lost" | "damage", _) => Role::Explanation,
+            ("about" | "recap" | "holds" | "then" | "lost" | "damage" | "depends", _) => {
+                Role::Explanation
+            }
             ("highlight" | "label" | "while", Some(step)) if !step.then.is_empty() => {
                 Role::Explanation
             }

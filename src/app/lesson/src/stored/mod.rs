@@ -1,5 +1,6 @@
 //! Reads what earlier releases stored. No other module of this crate knows a format's version.
 
+mod dependencies;
 mod keys;
 mod lecture;
 mod names;
@@ -11,4 +12,5 @@ pub(crate) use lecture::{LECTURE_VERSION, upgrade_lecture};
 pub use names::{
     RETIRED_LESSONS, current_assignment, current_name, current_step, current_task_step,
 };
-pub use text::{FORMAT_LINE, upgrade};
+pub use text::FORMAT_LINE;
+pub(crate) use text::{add_missing_dependencies, upgrade};

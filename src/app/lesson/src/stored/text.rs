@@ -1,19 +1,22 @@
 //! Upgrades the text of a lesson to today's format.
 //!
 //! Only the syntax is converted, and the cluster's settings are kept. Every lesson gets today's conditions
-//! and grading rules. Each line is replaced by one line, so errors point at the author's lines.
+//! and grading rules. Each line is replaced by one line, so errors point at the author's lines. For that reason,
+//! what needs new lines is added to the parsed lesson instead.
 
 use std::borrow::Cow;
 
-use crate::{LessonError, LessonErrorKind, numbers::escape_placeholders};
+use crate::{Lesson, LessonError, LessonErrorKind, numbers::escape_placeholders};
 use units::stored::add_time_units;
 
 /// The line that the app starts a new lesson with.
-pub const FORMAT_LINE: &str = "format 9";
+pub const FORMAT_LINE: &str = "format 10";
 
-const FORMAT: u32 = 9;
+const FORMAT: u32 = 10;
 const FIRST_WITH_PLACEHOLDERS: u32 = 3;
 const FIRST_WITH_STALLING_CUTS: u32 = 8;
+const FIRST_WITH_TIME_UNITS: u32 = 9;
+const FIRST_WITH_DEPENDENCIES: u32 = 10;
 
 /// Phrases that a `happened` condition could match before format 9, each with today's.
 const REWORDED_FAULTS: &[(&str, &str)] = &[
@@ -46,21 +49,16 @@ fn split_keyword(line: &str) -> (&str, &str) {
     (keyword, rest.trim())
 }
 
-/// Returns the lesson in today's format.
-///
-/// A lesson without a `format` line has today's defaults. Format 1 had no such line either, so the spellings
-/// that mean nothing today are still converted.
-///
-/// # Errors
-/// Fails if the `format` line names no known format.
-pub fn upgrade(text: &str) -> Result<Cow<'_, str>, LessonError> {
-    let lines = || text.lines().map(split_keyword);
-    let head_length = lines()
-        .take_while(|(keyword, _)| !["prelude", "step"].contains(keyword))
-        .count();
-    let head = || lines().take(head_length);
+/// Returns the keyword and the value of each line above the prelude and the steps.
+fn head(text: &str) -> impl Iterator<Item = (&str, &str)> {
+    let lines = text.lines().map(split_keyword);
+    lines.take_while(|(keyword, _)| !["prelude", "step"].contains(keyword))
+}
+
+/// Returns the number on the `format` line, if there is one.
+fn read_format(text: &str) -> Result<Option<u32>, LessonError> {
     let mut format = None;
-    for (line, (keyword, rest)) in (1..).zip(head()) {
+    for (line, (keyword, rest)) in (1..).zip(head(text)) {
         if keyword == "format" {
             let number = rest
                 .parse()
@@ -70,13 +68,39 @@ pub fn upgrade(text: &str) -> Result<Cow<'_, str>, LessonError> {
             format = Some(number.ok_or(LessonError { line, wrong })?);
         }
     }
-    if format == Some(FORMAT) {
+    Ok(format)
+}
+
+/// Declares what the steps and stages depend on, if `lesson` was parsed from a `text` that is older than
+/// `depends` lines. A text without a `format` line counts as older unless it has such a line.
+pub(crate) fn add_missing_dependencies(lesson: &mut Lesson, text: &str) {
+    let is_older = match read_format(text) {
+        Ok(Some(format)) => format < FIRST_WITH_DEPENDENCIES,
+        _ => text.lines().all(|line| split_keyword(line).0 != "depends"),
+    };
+    if is_older {
+        super::dependencies::derive_from_prose(lesson);
+    }
+}
+
+/// Returns the lesson in today's syntax. [`add_missing_dependencies`] completes the upgrade after parsing.
+///
+/// A lesson without a `format` line has today's defaults. Format 1 had no such line either, so the spellings
+/// that mean nothing today are still converted.
+///
+/// # Errors
+/// Fails if the `format` line names no known format.
+pub(crate) fn upgrade(text: &str) -> Result<Cow<'_, str>, LessonError> {
+    let (format, head_length) = (read_format(text)?, head(text).count());
+    if format.is_some_and(|format| format >= FIRST_WITH_TIME_UNITS) {
         return Ok(text.into());
     }
-    let is_puzzle = lines().any(|line| line == ("puzzle", ""));
+    let is_puzzle = text
+        .lines()
+        .any(|line| split_keyword(line) == ("puzzle", ""));
     let drops_cuts = format.is_some_and(|format| format < FIRST_WITH_STALLING_CUTS || is_puzzle);
     let has_literal_braces = format.is_some_and(|format| format < FIRST_WITH_PLACEHOLDERS);
-    let has_world = head().any(|(keyword, _)| keyword == "world");
+    let has_world = head(text).any(|(keyword, _)| keyword == "world");
 
     let mut upgraded = String::new();
     for (index, line) in text.lines().enumerate() {
@@ -147,7 +171,7 @@ fn reword_fault(pattern: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Expect, Lesson, parse};
+    use crate::{Expect, parse};
 
     const STEP: &str = "title T\nstep\ntitle S\n$ put a {r7}\nexpect put a\n";
     const PUZZLE: &str = "title T\nstep\npuzzle\nmoves wait\nexpect quorum\nsolution\n$ wait\n";
@@ -169,6 +193,7 @@ mod tests {
             ("format 8", STEP, ""),
             ("format 8", PUZZLE, "cuts=drop"),
             ("format 9", PUZZLE, ""),
+            ("format 10", PUZZLE, ""),
             (
                 "format 8\nworld election=1500 link=1+2",
                 STEP,

@@ -21,12 +21,12 @@ ui_base::texts! {
 
     /// The initial text in the lesson editor.
     template: &'static str =
-        "format 9\ntitle The history of a key\nstep\ntitle Write twice\nsay The store keeps both values.\n\
+        "format 10\ntitle The history of a key\nstep\ntitle Write twice\nsay The store keeps both values.\n\
          ask What does `get tea --rev={r2}` print afterward?\nchoice The first value\n\
          holds printed \"tea\" \"green\"\nchoice The last one\n$ put tea green\n\
          $ put tea black\n$ get tea --rev={r2}\nexpect put tea = black \
          and printed \"tea\" \"green\"\n",
-        "format 9\ntitle key 的历史\nstep\ntitle 写两次\nsay 两个值都会保留。\n\
+        "format 10\ntitle key 的历史\nstep\ntitle 写两次\nsay 两个值都会保留。\n\
          ask 之后 `get tea --rev={r2}` 输出什么？\nchoice 第一个值\n\
          holds printed \"tea\" \"green\"\nchoice 最后一个值\n$ put tea green\n\
          $ put tea black\n$ get tea --rev={r2}\nexpect put tea = black \

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en All at once
 title zh 一气呵成
 about en A transaction changes several keys in one revision.

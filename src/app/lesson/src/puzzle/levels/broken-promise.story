@@ -1,4 +1,4 @@
-format 9
+format 10
 title en The broken promise
 title zh 失信
 about en A member must have an entry on disk before it confirms it.

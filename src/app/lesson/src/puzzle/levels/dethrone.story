@@ -1,4 +1,4 @@
-format 9
+format 10
 title en A quiet coup
 title zh 不流血的政变
 about en A leader stays while it reaches a majority.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Echo
 title zh 回声
 about en One transaction can do different things each time that it runs.

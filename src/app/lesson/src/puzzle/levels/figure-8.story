@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Figure 8
 title zh 论文里的陷阱
 about en A leader may commit by counting copies only in its own term.

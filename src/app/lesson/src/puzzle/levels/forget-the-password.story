@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Forget the password
 title zh 忘掉旧密码
 about en Compaction drops old history, but keeps each key’s value at that revision.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Gridlock
 title zh 僵局
 about en A connected majority is not always enough to elect a leader.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Kingmaker
 title zh 扶上王位
 about en A member votes only for a log that is at least as new as its own.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Last in line
 title zh 排在最后的人
 about en A leader needs links to a majority. Its voters need none to each other.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Last one out
 title zh 谁先走
 about en The keys of a lease expire together, and a plain put takes a key off its lease.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en The last ticket
 title zh 最后一张票
 about en Check and write in one transaction, by comparing the mod revision.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en The late watcher
 title zh 迟到的监听
 about en A watch is a range of keys and a starting revision.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Mind the gap
 title zh 空窗期
 about en Watch from the revision after your read.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en The write that never was
 title zh 从未发生的写入
 about en An entry that is not committed can be overwritten.

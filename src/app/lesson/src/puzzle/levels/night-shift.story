@@ -1,4 +1,4 @@
-format 9
+format 10
 title en The night shift
 title zh 夜班
 about en Each put chooses its key’s lease anew.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en One more revision
 title zh 再来一个 revision
 about en Every put makes a revision, even if it writes the same value.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Only scissors
 title zh 只有剪刀
 about en Every new leader writes an entry of its own.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Pay only once
 title zh 只付一次
 about en A comparison makes a write safe to repeat.

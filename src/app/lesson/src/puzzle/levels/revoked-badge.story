@@ -1,4 +1,4 @@
-format 9
+format 10
 title en The revoked badge
 title zh 已注销的门卡
 about en A serializable read can be stale, even on a member that believes it has a leader.

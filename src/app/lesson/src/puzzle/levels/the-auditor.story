@@ -1,4 +1,4 @@
-format 9
+format 10
 title en The auditor
 title zh 审计员
 about en Equal values do not prove that nothing changed. Read at one revision.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en The receipt
 title zh 收据
 about en Give each operation its own receipt, in the same transaction.

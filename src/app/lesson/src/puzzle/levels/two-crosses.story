@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Two crosses at once
 title zh 一刀两个
 about en A request can cover a prefix, or any range of keys.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Two crowns
 title zh 两顶王冠
 about en Raft allows one leader per term, not one at a time.

@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Two hands on the lock
 title zh 一锁二主
 about en A lock can expire at any moment, so the write itself must check it.

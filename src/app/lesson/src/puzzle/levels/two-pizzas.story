@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Two pizzas
 title zh 两份披萨
 about en A write that timed out may still happen, so make the retry the same write.

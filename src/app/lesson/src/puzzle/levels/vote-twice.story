@@ -1,4 +1,4 @@
-format 9
+format 10
 title en Vote early, vote often
 title zh 一票两投
 about en A vote must survive a restart.

@@ -1,5 +1,6 @@
 //! Checks a caption against a session, by comparing the session with the reference run. Only what the
-//! caption mentions is compared, so that the reader remains free to change everything else.
+//! caption declares, draws or names in a command is compared, so that the reader remains free to change
+//! everything else.
 
 use crate::{
     Session,
@@ -7,7 +8,7 @@ use crate::{
     play,
     view::{LineKind, Power},
 };
-use lesson::{CaptionCondition, Lesson, Picture};
+use lesson::{CaptionCondition, Dependencies, Lesson, LessonLine, Picture};
 use units::Micros;
 
 /// The reason why a caption does not fit a session.
@@ -25,10 +26,10 @@ pub enum Difference {
     Result,
 }
 
-/// What a stage or a step says.
+/// What a stage or a step relies on.
 pub(crate) struct Caption<'a> {
-    prose: String,
-    commands: String,
+    dependencies: &'a Dependencies,
+    commands: &'a [LessonLine],
     shows_members: bool,
     conditions: &'a [CaptionCondition],
 }
@@ -40,6 +41,10 @@ fn mentions(text: &str, word: &str) -> bool {
         && text.match_indices(word).any(|(at, _)| {
             !text[..at].ends_with(is_letter) && !text[at + word.len()..].starts_with(is_letter)
         })
+}
+
+fn is_listed(list: &[String], text: &str) -> bool {
+    list.iter().any(|listed| listed == text)
 }
 
 fn printed_since(session: &Session, since: Micros) -> Vec<&str> {
@@ -55,43 +60,36 @@ fn printed_since(session: &Session, since: Micros) -> Vec<&str> {
 
 impl<'a> Caption<'a> {
     pub(crate) fn of(lesson: &'a Lesson, index: usize) -> Self {
-        let mut commands = String::new();
-        let (texts, pictures, conditions) = match lesson.stages().nth(index) {
+        let (dependencies, commands, pictures, conditions) = match lesson.stages().nth(index) {
             Some((_, stage)) => (
-                [&stage.says[..], &[]],
+                &stage.dependencies,
+                &[][..],
                 std::slice::from_ref(&stage.picture),
                 &stage.conditions,
             ),
             None => {
                 let step = &lesson.steps[index];
-                step.lines
-                    .iter()
-                    .for_each(|line| commands.extend([&line.text, "\n"]));
                 (
-                    [&step.says[..], &step.then],
+                    &step.dependencies,
+                    &step.lines[..],
                     &step.shown[..],
                     &step.conditions,
                 )
             }
         };
-        let mut prose = String::new();
-        texts
-            .into_iter()
-            .flatten()
-            .for_each(|text| prose.extend([&text.en, "\n"]));
-        let shows_members = prose.contains("infra")
+        let shows_members = dependencies.members
             || pictures
                 .iter()
                 .any(|picture| matches!(picture, Picture::Cluster | Picture::Log));
         Self {
-            prose,
+            dependencies,
             commands,
             shows_members,
             conditions,
         }
     }
 
-    /// Makes [`Self::compare`] check the members, whether or not the caption mentions them.
+    /// Makes [`Self::compare`] check the members, whether or not the caption depends on them.
     pub(crate) fn with_members(self) -> Self {
         Self {
             shows_members: true,
@@ -106,7 +104,7 @@ impl<'a> Caption<'a> {
         })
     }
 
-    /// Finds something that the caption mentions, and that differs from each of the `expected` states.
+    /// Finds something that the caption depends on, and that differs from each of the `expected` states.
     pub(crate) fn compare(
         &self,
         session: &Session,
@@ -151,9 +149,9 @@ impl<'a> Caption<'a> {
                 .max()
                 .unwrap_or(0)
         };
-        let names_leader = self.prose.contains("leader")
-            && (self.prose.contains("infra") || self.commands.contains("infra"));
-        if (names_leader && differs(&leader)) || (mentions(&self.prose, "term") && differs(&term)) {
+        if (self.dependencies.leader && differs(&leader))
+            || (self.dependencies.term && differs(&term))
+        {
             return Err(Difference::Leader);
         }
         let Some(last) = expected.last().and_then(|state| newest_state(&state.scene)) else {
@@ -165,12 +163,14 @@ impl<'a> Caption<'a> {
                 |state: &Session| Some(newest_state(&state.scene)?.store.get(key)?.value.clone());
             let fits = |state: &Session| match (value(state), value(session)) {
                 (Some(wanted), Some(found)) => {
-                    wanted == found || !mentions(&self.prose, &String::from_utf8_lossy(&wanted))
+                    wanted == found
+                        || !is_listed(&self.dependencies.values, &String::from_utf8_lossy(&wanted))
                 }
                 (wanted, found) => wanted == found,
             };
             if !expected.iter().any(fits)
-                && (mentions(&self.prose, &name) || mentions(&self.commands, &name))
+                && (is_listed(&self.dependencies.keys, &name)
+                    || self.commands.iter().any(|line| mentions(&line.text, &name)))
             {
                 return Err(Difference::Key(name.into_owned()));
             }
@@ -179,7 +179,7 @@ impl<'a> Caption<'a> {
     }
 
     /// Returns whether the session has printed, since `since`, each line that the script prints and
-    /// that the caption quotes.
+    /// that the caption depends on.
     pub(crate) fn has_quoted_output(
         &self,
         session: &Session,
@@ -192,6 +192,6 @@ impl<'a> Caption<'a> {
         );
         wanted
             .iter()
-            .all(|line| !self.prose.contains(&format!("`{line}`")) || printed.contains(line))
+            .all(|line| !is_listed(&self.dependencies.output, line) || printed.contains(line))
     }
 }

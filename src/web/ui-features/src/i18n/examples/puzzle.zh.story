@@ -1,4 +1,4 @@
-format 9
+format 10
 title 换掉 Leader
 
 step

@@ -1,4 +1,4 @@
-format 9
+format 10
 title Bring back the quorum
 world members=5
 

@@ -1,4 +1,4 @@
-format 9
+format 10
 title 恢复多数派
 world members=5
 
