@@ -1,6 +1,7 @@
 //! Repository-wide checks: source conventions and the layering of crates.
 
 mod browser_apis;
+mod display_text;
 pub(crate) mod layers;
 mod rules;
 mod test_targets;
