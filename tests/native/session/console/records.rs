@@ -37,7 +37,7 @@ fn roles_after(lines: &[&str]) -> Vec<(LineKind, OutputRole)> {
 #[test]
 fn the_verb_and_operands_are_found_wherever_the_flags_are() {
     use Program::{Etcdctl, Etcdutl, NodeProgram, Other, Sim};
-    let table: [(&str, Program, Option<&str>, &[&str]); 13] = [
+    let table: [(&str, Program, Option<&str>, &[&str]); 15] = [
         ("get k", Etcdctl, Some("get"), &["k"]),
         ("etcdctl --endpoints X get k", Etcdctl, Some("get"), &["k"]),
         (
@@ -57,6 +57,18 @@ fn the_verb_and_operands_are_found_wherever_the_flags_are() {
             Etcdctl,
             Some("put"),
             &["k", "\"$V\""],
+        ),
+        (
+            "L=`etcdctl lease grant 10`",
+            Etcdctl,
+            Some("lease grant"),
+            &["10"],
+        ),
+        (
+            "put k `date +%s` --lease $L",
+            Etcdctl,
+            Some("put"),
+            &["k", "`date +%s`"],
         ),
         ("put k -- --lease", Etcdctl, Some("put"), &["k", "--lease"]),
         ("echo get | etcdctl put k", Etcdctl, Some("put"), &["k"]),

@@ -407,7 +407,7 @@ impl Parser<'_> {
     pub(super) fn expand_braces(&mut self) -> Result<usize, ParseError> {
         let length = word_length(self.rest());
         let (word, end) = (&self.rest()[..length], self.source_offset() + length);
-        if self.keeps_braces || !word.contains(&b'{') {
+        if self.only_locates_words || !word.contains(&b'{') {
             return Ok(end);
         }
         let word = String::from_utf8_lossy(word).into_owned();

@@ -35,7 +35,7 @@ pub struct LastCommand {
 fn locate_commands_and_words(line: &str) -> (Vec<Mark>, bool) {
     let aliases = Map::new();
     let mut parser = Parser::new(line, &aliases);
-    parser.keeps_braces = true;
+    parser.only_locates_words = true;
     let is_valid = parser.parse_list(ListEnd::EndOfInput).is_ok();
     (parser.marks, is_valid)
 }

@@ -60,8 +60,8 @@ pub(super) struct Parser<'a> {
     pub(super) in_redirect_target: bool,
     /// The positions of the commands and words parsed so far.
     pub(super) marks: Vec<Mark>,
-    /// Whether `{1..3}` is left as one word. Locating words does not need the expansion, which may be long.
-    pub(super) keeps_braces: bool,
+    /// Whether only the marks are wanted. `{1..3}` then stays one word, because its expansion may be long.
+    pub(super) only_locates_words: bool,
     /// Whether the next command reads from a pipe.
     pub(super) piped: bool,
     /// If the input ended inside a here-document, that here-document's delimiter and whether its
@@ -94,7 +94,7 @@ impl<'a> Parser<'a> {
             extglob: text.contains("extglob"),
             lines_before: None,
             marks: Vec::new(),
-            keeps_braces: false,
+            only_locates_words: false,
             piped: false,
             unterminated_heredoc: None,
         }

@@ -347,8 +347,11 @@ impl Parser<'_> {
             }
             offset += 1;
         }
-        // The newline ends any comment inside the command.
-        rewritten.extend_from_slice(b"\n)");
+        // A newline ends any comment or here-document inside the command, but shifts its marks by one byte.
+        if !self.only_locates_words || rewritten.iter().any(|byte| b"#\n".contains(byte)) {
+            rewritten.push(b'\n');
+        }
+        rewritten.push(b')');
         self.replace_input(offset + 1 - self.cursor, &rewritten);
         Ok(())
     }
