@@ -31,7 +31,7 @@ fn explanation_is_an_ordered_list_under_its_answer() {
     panel.first("h2").assert_contains("put '<b>' 1");
     panel
         .first("h3")
-        .assert_contains("committed it once 2 of 3 voting members had it");
+        .assert_contains("committed it once 2 of 3 voting members had confirmed it");
     let steps = panel.first("ol").texts("li");
     assert_eq!(steps.len(), 7, "{steps:?}");
     assert!(steps[0].contains("infra1: leader"), "{steps:?}");
@@ -125,7 +125,7 @@ fn lesson_shows_its_explanation_once_the_step_has_finished() {
             1,
             &[
                 "infra3 asked before it, but was refused",
-                "infra2 refused: infra3’s log",
+                "infra2 refused infra3’s pre-vote request: the candidate’s log",
             ][..],
         ),
         (

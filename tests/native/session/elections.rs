@@ -1,7 +1,6 @@
-//! What `sim elect` and the narration say about elections.
+//! What `sim elect` and the console say about elections.
 
 use super::*;
-use session::play::narration::narrate;
 use session::script::parse_config;
 
 const LEADER_IN_TOUCH: &str = "\"infra2\" was not elected: voters ignore candidates for an election timeout after hearing from \
@@ -72,9 +71,9 @@ fn failed_elect_reports_through_stderr_and_its_exit_status() {
 fn step_downs_after(commands: &str) -> Vec<String> {
     let mut session = ready_session();
     stdout_of(&mut session, commands);
-    narrate(&session, Micros::ZERO)
+    typing::entries(&session)
         .iter()
-        .map(|(_, event)| event.to_string())
+        .map(typing::entry_text)
         .filter(|sentence| sentence.contains("stepped down"))
         .collect()
 }

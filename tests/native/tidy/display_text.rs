@@ -78,13 +78,6 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ),
 ];
 
-/// Files that still match on text, although they should not.
-const PENDING: &[&str] = &[
-    "src/app/what-if/src/effects.rs",
-    "src/app/what-if/src/replay.rs",
-    "src/app/what-if/src/timings.rs",
-];
-
 const PATTERNS: [&str; 5] = [
     // Searching a string for a literal, or for formatted text.
     r##"\.(starts_with|ends_with|contains|r?find|strip_prefix|strip_suffix|trim_start_matches|trim_end_matches|r?split_once)\(\s*((r#?)?"|&format!|&[\w:.]+\.to_string\(\))"##,
@@ -134,7 +127,7 @@ fn views_and_explanations_do_not_match_on_display_text() {
         for number in find_text_matches(source) {
             let covers = |(start, _): &(&str, &str)| path.starts_with(start);
             unused.retain(|exception| !covers(exception));
-            if !EXCEPTIONS.iter().any(covers) && !PENDING.contains(&path.as_str()) {
+            if !EXCEPTIONS.iter().any(covers) {
                 violations.push(format!(
                     "{path}:{number}: matches on text. Use a typed field, such as `ParsedCommand`, `OutputRole` or `CommandOutcome`"
                 ));

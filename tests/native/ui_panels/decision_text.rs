@@ -10,7 +10,7 @@ use sim::{Decision, DecisionRecord};
 use ui_cluster::decisions::count_repeats;
 use units::{Index, Micros, Say as _, Speech, Term};
 
-use super::sample_decisions::{INDEX_A, NODE_A, TERM, member_name, sample_decisions};
+use super::sample_decisions::{INDEX_A, NODE_A, TERM, names, sample_decisions};
 
 /// Returns the explanation of a member's decision (what it did and why) in English and in Chinese,
 /// with member names instead of IDs.
@@ -18,7 +18,7 @@ fn describe_in_both_languages(decision: &Decision) -> [String; 2] {
     [false, true].map(|chinese| {
         decision.say(Speech {
             chinese,
-            member: &member_name,
+            names: Some(&names()),
         })
     })
 }

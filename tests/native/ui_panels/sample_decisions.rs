@@ -18,8 +18,12 @@ const INDEX_C: Index = Index(503);
 pub(super) const NODE_A: NodeId = NodeId(7);
 const NODE_B: NodeId = NodeId(8);
 
-pub(super) fn member_name(id: NodeId) -> String {
-    format!("infra{}", id.0)
+pub(super) fn names() -> units::Names {
+    let members = [NODE_A, NODE_B].map(|id| (id, format!("infra{}", id.0)));
+    units::Names {
+        members: members.into(),
+        leases: Vec::new(),
+    }
 }
 
 fn vote_granted() -> raft::Decision {

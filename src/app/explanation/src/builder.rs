@@ -3,24 +3,22 @@
 use std::sync::Arc;
 
 use raft::{Decision, Role};
-use sim::Power;
-use units::Arrange as _;
+use sim::{Power, facts::Fact};
+use units::{Arrange as _, MemberIndex, MemberSet, Micros};
 
 use crate::{
-    Advice, Answer, Arrow, Explanation, Lane, MemberState, Row, Step, Subject, WAIT_MIN,
-    recording::{At, Moment, Recording, Sent},
+    Advice, Answer, Arrow, Explanation, Lane, MemberState, Row, Step, Subject, WAIT_MIN, Win,
+    faults::{link_change, power_changes},
+    recording::{At, MessageAt, Moment, Recording},
 };
 
 /// The number of rows that a long explanation keeps at each end.
 const END_ROWS: usize = 12;
 
-type StepOfMembers = fn(String) -> Step;
-
-/// A row whose step does not have its actors' names yet, so that rows of several members can be folded.
+/// A row, and its place among the facts.
 pub(crate) struct Draft {
     at: At,
-    step: Box<dyn Fn(String) -> Step>,
-    row: Row,
+    pub(crate) row: Row,
 }
 
 impl Draft {
@@ -33,48 +31,49 @@ impl Draft {
         self.row.is_detail = is_detail;
         self
     }
-
-    pub(crate) fn caused_by(&mut self, cause: Subject) {
-        self.row.cause = Some(cause);
-    }
-
-    /// Adds `next` to this row if it is the same step, in the same state of the cluster.
-    fn fold(&mut self, next: &Self) -> bool {
-        let (own, other) = (&mut self.row, &next.row);
-        let is_repeat = own.actors == other.actors;
-        let is_simultaneous = own.times == 1
-            && other.at.since(own.at) < WAIT_MIN
-            && other.actors.iter().all(|actor| !own.actors.contains(actor));
-        let is_same = (self.step)(String::new()) == (next.step)(String::new())
-            && own.is_detail == other.is_detail;
-        let has_same_faults = own
-            .members
-            .iter()
-            .map(faults)
-            .eq(other.members.iter().map(faults));
-        if !is_same || !has_same_faults || !(is_repeat || is_simultaneous) {
-            return false;
-        }
-        if is_repeat {
-            own.times += 1;
-            let is_new = |new: &&Arrow| {
-                own.arrows
-                    .iter()
-                    .all(|old| (old.from, old.to) != (new.from, new.to))
-            };
-            let new: Vec<Arrow> = other.arrows.iter().filter(is_new).copied().collect();
-            own.arrows.extend(new);
-        } else {
-            own.actors.extend(&other.actors);
-            own.arrows.extend(&other.arrows);
-            (own.at, own.members) = (other.at, Arc::clone(&other.members));
-        }
-        true
-    }
 }
 
-const fn faults(state: &MemberState) -> (Power, u64) {
+const fn faults(state: &MemberState) -> (Power, MemberSet) {
     (state.power, state.cut_links)
+}
+
+/// Adds `next` to `row` if it is the same step, in the same state of the cluster.
+fn fold(row: &mut Row, next: &Row) -> bool {
+    if !row
+        .members
+        .iter()
+        .map(faults)
+        .eq(next.members.iter().map(faults))
+    {
+        return false;
+    }
+    if (&row.step, &row.actors) == (&next.step, &next.actors) {
+        row.times += 1;
+        let is_new = |new: &&Arrow| {
+            row.arrows
+                .iter()
+                .all(|old| (old.from, old.to) != (new.from, new.to))
+        };
+        let new: Vec<Arrow> = next.arrows.iter().filter(is_new).copied().collect();
+        row.arrows.extend(new);
+        return true;
+    }
+    let [mut own, mut other] = [row.step.clone(), next.step.clone()];
+    let Some((first, second)) = own.group_mut().zip(other.group_mut()) else {
+        return false;
+    };
+    let (are_distinct, both) = ((*first & *second).is_empty(), *first | *second);
+    (*first, *second) = (both, both);
+    // A gap that is drawn between two rows must not be lost.
+    let can_share =
+        own == other && are_distinct && row.times == 1 && next.at.since(row.at) < WAIT_MIN;
+    if can_share {
+        row.actors.extend(&next.actors);
+        row.arrows.extend(&next.arrows);
+        (row.step, row.at, row.stored_on, row.members) =
+            (own, next.at, next.stored_on, Arc::clone(&next.members));
+    }
+    can_share
 }
 
 /// Returns the members as they were while a moment's facts happened. A member stops after them.
@@ -101,213 +100,215 @@ pub(crate) struct Builder<'a> {
     drafts: Vec<Draft>,
     /// The moment from which faults are shown, if that is before the first row.
     pub(crate) start: Option<usize>,
+    /// The moment before which faults are shown, if that is after the last row.
+    pub(crate) end: Option<usize>,
 }
 
 impl<'a> Builder<'a> {
     pub(crate) const fn new(recording: &'a Recording) -> Self {
-        let drafts = Vec::new();
         Self {
             recording,
-            drafts,
+            drafts: Vec::new(),
             start: None,
+            end: None,
         }
     }
 
-    fn push(
-        &mut self,
-        at: At,
-        actor: Option<Lane>,
-        step: Box<dyn Fn(String) -> Step>,
-    ) -> &mut Draft {
+    /// Adds a step, which `actor` or nobody takes.
+    pub(crate) fn add(&mut self, at: At, actor: Option<Lane>, step: Step) -> &mut Draft {
         let moment = &self.recording.moments[at.0];
         let row = Row {
             at: moment.time,
             skipped: 0,
-            step: step(String::new()),
+            members: match (actor, &step) {
+                (Some(Lane::Member(_)), _) => members_during(moment),
+                (_, Step::GaveUp(_)) => Arc::clone(&moment.before),
+                _ => Arc::clone(&moment.after),
+            },
+            step,
             actors: actor.into_iter().collect(),
             times: 1,
             arrows: Vec::new(),
-            members: match actor {
-                Some(Lane::Member(_)) => members_during(moment),
-                _ if matches!(step(String::new()), Step::GaveUp(_)) => Arc::clone(&moment.before),
-                _ => Arc::clone(&moment.after),
-            },
             cause: None,
+            stored_on: MemberSet::EMPTY,
             is_detail: false,
         };
-        self.drafts.push(Draft { at, step, row });
-        self.drafts.last_mut().expect("a draft was just added")
+        self.drafts.push_mut(Draft { at, row })
     }
 
-    /// Adds a member's step. `step` gets the names of all members that take it together.
-    pub(crate) fn member(
-        &mut self,
-        at: At,
-        member: usize,
-        step: impl Fn(String) -> Step + 'static,
-    ) -> &mut Draft {
-        self.push(at, Some(Lane::Member(member)), Box::new(step))
+    pub(crate) fn member(&mut self, at: At, member: usize, step: Step) -> &mut Draft {
+        self.add(at, Some(Lane::Member(member)), step)
     }
 
     /// Adds the step in which a member sends a Raft message.
-    pub(crate) fn message(
-        &mut self,
-        sent: Sent<'_>,
-        step: impl Fn(String) -> Step + 'static,
-    ) -> &mut Draft {
-        let arrow = self.recording.arrow(sent.packet, sent.message.name());
-        self.member(sent.at, sent.packet.from, step).arrows([arrow])
+    pub(crate) fn message(&mut self, sent: MessageAt<'_>, step: Step) -> &mut Draft {
+        let arrows = self.recording.arrows(&[sent]);
+        self.member(sent.at, sent.packet.from, step).arrows(arrows)
     }
 
-    /// Adds a client's step, or one that nobody takes.
-    pub(crate) fn other(&mut self, at: At, actor: Option<Lane>, step: Step) -> &mut Draft {
-        self.push(at, actor, Box::new(move |_| step.clone()))
+    pub(crate) fn has_row_at(&self, at: At) -> bool {
+        self.drafts.iter().any(|draft| draft.at == at)
     }
 
-    pub(crate) fn arrows(&self, sent: &[Sent<'_>]) -> Vec<Arrow> {
-        let arrow = |sent: &Sent<'_>| self.recording.arrow(sent.packet, sent.message.name());
-        sent.iter().map(arrow).collect()
+    /// Returns the first moment of the rows so far, the last one of those that are no details, and the last one.
+    fn range(&self) -> Option<[usize; 3]> {
+        let moments = || self.drafts.iter().map(|draft| draft.at.0);
+        let main = self.drafts.iter().filter(|draft| !draft.row.is_detail);
+        Some([
+            moments().chain(self.start).min()?,
+            main.map(|draft| draft.at.0).chain(self.end).max()?,
+            moments().chain(self.end).max()?,
+        ])
     }
 
-    pub(crate) fn has_step(&self, at: At, step: &Step) -> bool {
-        self.drafts
-            .iter()
-            .any(|draft| draft.at == at && draft.row.step == *step)
-    }
-
-    /// Returns the first and the last place of the rows so far.
-    fn range(&self) -> Option<(At, At)> {
-        let places = || self.drafts.iter().map(|draft| draft.at);
-        places()
-            .chain(self.start.map(|moment| (moment, 0)))
-            .min()
-            .zip(places().max())
+    /// Adds the row in which a member won a term, with a link to that election.
+    pub(crate) fn add_election(&mut self, at: At, member: usize, term: units::Term) {
+        let Some(round) = self.recording.winning_round(member, term) else {
+            return;
+        };
+        if !self.has_row_at(at) {
+            self.member(at, member, Step::Elected(Win::of(round)))
+                .row
+                .cause = Some(Subject::Election {
+                candidate: MemberIndex(member),
+                round: round.id,
+            });
+        }
     }
 
     /// Adds a row for each election that was won, and each leader that stepped down, between the rows so far.
     pub(crate) fn add_leader_changes(&mut self) {
-        let (Some((first, last)), recording) = (self.range(), self.recording) else {
+        let (Some([first, last, _]), recording) = (self.range(), self.recording) else {
             return;
         };
-        for (at, member, _, decision) in recording
-            .decisions()
-            .into_iter()
-            .filter(|found| (first.0..last.0).contains(&found.0.0))
-        {
-            let (name, time) = (recording.name(member), recording.time(at));
-            let was_leader = recording.moments[at.0]
-                .before
-                .get(member)
-                .is_some_and(|state| state.role == Some(Role::Leader));
-            match decision {
-                Decision::Elected {
-                    term,
-                    votes,
-                    voters,
-                } => {
-                    let row = self.member(at, member, move |who| {
-                        Step::Elected(who, term.0, votes, voters)
-                    });
-                    row.caused_by(Subject::Election {
-                        candidate: name,
-                        at: time,
-                    });
+        for (at, fact) in (first..last).flat_map(|moment| recording.facts_in(moment)) {
+            let &Fact::Decided {
+                id,
+                member,
+                decision: sim::Decision::Raft(decision),
+                ..
+            } = fact
+            else {
+                continue;
+            };
+            let before = recording.moments[at.0].before.get(member);
+            let led = before
+                .filter(|state| state.role == Some(Role::Leader))
+                .map(|state| state.term);
+            let has_stepped_down = match decision {
+                Decision::Elected { term, .. } => {
+                    self.add_election(at, member, term);
+                    false
                 }
-                Decision::QuorumLost { .. } | Decision::HigherTerm { .. } if was_leader => {
-                    self.member(at, member, Step::SteppedDown)
-                        .caused_by(Subject::StepDown {
-                            leader: name,
-                            at: time,
-                        });
-                }
-                _ => {}
+                Decision::HigherTerm { old, .. } => led == Some(old),
+                _ => matches!(decision, Decision::QuorumLost { .. }),
+            };
+            if has_stepped_down {
+                self.member(at, member, Step::SteppedDown(MemberIndex(member)))
+                    .row
+                    .cause = Some(Subject::StepDown(id));
             }
         }
     }
 
-    pub(crate) fn add_faults_in(&mut self, index: usize) {
-        let recording = self.recording;
-        let Moment { before, after, .. } = &recording.moments[index];
-        let changed = |is_wanted: &dyn Fn(Power, Power) -> bool| {
-            let states = before.iter().zip(after.iter()).enumerate();
-            let members = states.filter(|(_, (old, new))| {
-                (old.power, old.epoch) != (new.power, new.epoch) && is_wanted(old.power, new.power)
-            });
-            recording.names(&members.map(|(member, _)| member).collect::<Vec<_>>())
+    /// Adds the first long wait of a member for its disk that is under way in one of `moments`. Returns whether there
+    /// was one.
+    pub(crate) fn add_disk_wait(
+        &mut self,
+        member: usize,
+        mut moments: impl Iterator<Item = usize>,
+    ) -> bool {
+        let is_shown = |draft: &Draft| matches!(draft.row.step, Step::WaitedForDisk(own, _) if own.0 == member);
+        let found = moments
+            .find_map(|moment| Some((moment, self.recording.moments[moment].disk_wait(member)?)));
+        if let Some((moment, left)) = found.filter(|_| !self.drafts.iter().any(is_shown)) {
+            self.member(
+                (moment, usize::MAX),
+                member,
+                Step::WaitedForDisk(MemberIndex(member), left),
+            );
+        }
+        found.is_some()
+    }
+
+    /// Adds the waits for a disk that began or ended with a member's row.
+    fn add_disk_waits(&mut self, moments: std::ops::Range<usize>) {
+        let all = &self.recording.moments;
+        for member in 0..self.recording.names.members.len() {
+            let own = self
+                .drafts
+                .iter()
+                .filter(|draft| !draft.row.is_detail && draft.row.actors == [Lane::Member(member)]);
+            let rows: Vec<(usize, Micros)> = own.map(|draft| (draft.at.0, draft.row.at)).collect();
+            let matters = |moment: &usize| {
+                let end = all[*moment].syncs_until.get(member);
+                rows.iter()
+                    .any(|(own, time)| own == moment || Some(time) == end)
+            };
+            self.add_disk_wait(member, moments.clone().filter(matters));
+        }
+    }
+
+    pub(crate) fn add_faults_in(&mut self, index: usize, are_details: bool) {
+        let moment = &self.recording.moments[index];
+        if Arc::ptr_eq(&moment.before, &moment.after) {
+            return;
+        }
+        let rows = || {
+            self.drafts
+                .iter()
+                .filter(|draft| draft.at.0 == index)
+                .map(|draft| &draft.row)
         };
         // A command can inject a fault and then send a request, and a member can act and then crash.
-        let is_member = |actor: &Lane| matches!(actor, Lane::Member(_));
-        let has_acted = self
-            .drafts
-            .iter()
-            .any(|draft| draft.at.0 == index && draft.row.actors.iter().any(is_member));
-        let has_given_up = self
-            .drafts
-            .iter()
-            .any(|draft| draft.at.0 == index && matches!(draft.row.step, Step::GaveUp(_)));
+        let has_acted = rows().any(|row| {
+            row.actors
+                .iter()
+                .any(|actor| matches!(actor, Lane::Member(_)))
+        });
         // The next command can run in the step in which a client gives up.
+        let has_given_up = rows().any(|row| matches!(row.step, Step::GaveUp(_)));
         let start = if has_given_up { usize::MAX } else { 0 };
         let end = if has_acted { usize::MAX } else { start };
-        let changes: [(usize, StepOfMembers, String); 5] = [
-            (
-                end,
-                Step::Restarted,
-                changed(&|old, new| old == Power::Up && new == Power::Up),
-            ),
-            (start, Step::Started, changed(&|old, _| old == Power::Down)),
-            (
-                start,
-                Step::Thawed,
-                changed(&|old, new| old == Power::Frozen && new == Power::Up),
-            ),
-            (end, Step::Stopped, changed(&|_, new| new == Power::Down)),
-            (end, Step::Froze, changed(&|_, new| new == Power::Frozen)),
-        ];
-        for (place, step, names) in changes.into_iter().filter(|change| !change.2.is_empty()) {
-            self.other((index, place), None, step(names));
-        }
-        let links = |states: &[MemberState]| {
-            states
-                .iter()
-                .map(|state| state.outgoing_cuts)
-                .collect::<Vec<_>>()
-        };
-        if before.len() == after.len() && links(before) != links(after) {
-            self.other((index, start), None, describe_links(recording, after));
+        let [starts, stops] = power_changes(moment);
+        let stops = stops.into_iter().map(|step| (end, step));
+        let starts = starts.into_iter().map(|step| (start, step));
+        for (place, step) in starts
+            .chain(stops)
+            .chain(link_change(moment).map(|step| (start, step)))
+        {
+            self.add((index, place), None, step).detail_if(are_details);
         }
     }
 
     pub(crate) fn finish(mut self, answer: Answer, advice: Option<Advice>) -> Explanation {
-        if let Some((first, last)) = self.range() {
-            (first.0..last.0).for_each(|moment| self.add_faults_in(moment));
+        if let Some([first, last_main, last]) = self.range() {
+            (first..last).for_each(|moment| self.add_faults_in(moment, moment >= last_main));
+            self.add_disk_waits(first.max(1)..last_main);
         }
         // Within one place, a fault comes first, then what it breaks, and then what anyone does about it.
         self.drafts.arrange_by_key(|draft| {
             let is_damage = matches!(
                 draft.row.step,
-                Step::ConnectionBroke(_) | Step::LostFromLog(_)
+                Step::ConnectionBroke(_) | Step::LostFromLog(..)
             );
             (draft.at, !draft.row.actors.is_empty(), is_damage)
         });
-        let mut folded: Vec<Draft> = Vec::new();
-        for draft in self.drafts {
+        let mut rows: Vec<Row> = Vec::new();
+        for Draft { mut row, .. } in self.drafts {
+            row.cause
+                .take_if(|cause| rows.iter().any(|earlier| earlier.cause == Some(*cause)));
             // The faults of one command are applied one by one, and only the last state matters.
             let is_cut =
                 |row: &Row| matches!(row.step, Step::LinksCut(_) | Step::CutOff(_) | Step::Healed);
-            folded.pop_if(|last| {
-                last.row.at == draft.row.at && is_cut(&last.row) && is_cut(&draft.row)
-            });
-            let peers = folded.iter_mut().rev();
-            let mut shown = peers.filter(|earlier| earlier.row.is_detail == draft.row.is_detail);
-            if !shown.next().is_some_and(|last| last.fold(&draft)) {
-                folded.push(draft);
+            rows.pop_if(|last| last.at == row.at && is_cut(last) && is_cut(&row));
+            let last = rows
+                .iter_mut()
+                .rfind(|earlier| earlier.is_detail == row.is_detail);
+            if !last.is_some_and(|last| fold(last, &row)) {
+                rows.push(row);
             }
         }
-        let recording = self.recording;
-        let mut rows: Vec<Row> = folded
-            .into_iter()
-            .map(|draft| name_actors(recording, draft))
-            .collect();
         rows.arrange_by_key(|row| row.at);
         if rows.len() > 2 * END_ROWS + 1 {
             let skipped = rows.drain(END_ROWS..rows.len() - END_ROWS).count();
@@ -316,57 +317,15 @@ impl<'a> Builder<'a> {
         Explanation {
             answer,
             advice,
-            members: recording.names.clone(),
+            names: self.recording.names.clone(),
             rows,
             took: None,
-            is_cut_short: recording.is_cut_short,
+            is_cut_short: self.recording.is_cut_short,
         }
     }
 }
 
-fn name_actors(recording: &Recording, Draft { step, row, .. }: Draft) -> Row {
-    let members = row.actors.iter().filter_map(|actor| match actor {
-        Lane::Member(member) => Some(*member),
-        Lane::Client(_) => None,
-    });
-    let step = step(recording.names(&members.collect::<Vec<_>>()));
-    Row { step, ..row }
-}
-
-fn describe_links(recording: &Recording, states: &[MemberState]) -> Step {
-    let pairs =
-        (0..states.len()).flat_map(|one| (one + 1..states.len()).map(move |other| (one, other)));
-    let cut: Vec<_> = pairs
-        .filter(|(one, other)| states[*one].is_cut_from(*other))
-        .collect();
-    let is_cut = |from: usize, to: usize| states[from].outgoing_cuts >> to & 1 == 1;
-    let is_alone = |member: &usize| {
-        let is_own = |(one, other): &(usize, usize)| {
-            [one, other].contains(&member) && is_cut(*one, *other) && is_cut(*other, *one)
-        };
-        cut.len() > 1 && cut.len() == states.len() - 1 && cut.iter().all(is_own)
-    };
-    let names = cut.iter().map(
-        |&(one, other)| match (is_cut(one, other), is_cut(other, one)) {
-            (true, true) => format!("{}–{}", recording.name(one), recording.name(other)),
-            (true, false) => format!("{}→{}", recording.name(one), recording.name(other)),
-            (false, _) => format!("{}→{}", recording.name(other), recording.name(one)),
-        },
-    );
-    match (0..states.len()).find(is_alone) {
-        Some(member) => Step::CutOff(recording.name(member)),
-        None if cut.is_empty() => Step::Healed,
-        None => Step::LinksCut(names.collect::<Vec<_>>().join(", ")),
-    }
-}
-
-/// Returns the other voters that `member` cannot exchange messages with.
-pub(crate) fn out_of_reach(states: &[MemberState], member: usize) -> Vec<usize> {
-    let is_lost = |other: &usize| {
-        let state = &states[*other];
-        *other != member
-            && state.is_voter
-            && (state.power != Power::Up || state.is_cut_from(member))
-    };
-    (0..states.len()).filter(is_lost).collect()
+/// Returns the explanation of something that the stored history no longer has.
+pub(crate) fn unknown() -> Explanation {
+    Builder::new(&Recording::default()).finish(Answer::Unknown, None)
 }

@@ -1,78 +1,92 @@
 //! Explains the events that no request and no election accounts for.
 
 use raft::Decision;
-use session::{Position, Session};
-use sim::Power;
-use units::Micros;
+use session::{FactReplay, Position, Session};
+use sim::{DecisionId, Power};
+use units::MemberIndex;
 
 use crate::{
     Answer, Explanation, Step,
-    builder::{Builder, out_of_reach},
-    recording::{Recording, SETTLING_TIME},
+    builder::{Builder, unknown},
+    faults::within_reach,
+    recorder::{Recorder, replay_decision},
+    recording::raft_decision,
 };
 
 /// Explains why the cluster lost or regained its quorum.
 pub(crate) fn explain_quorum(session: &Session, at: Position) -> Explanation {
-    let (mut last, mut is_disputed, mut recording) = (0, false, Recording::default());
-    recording.record(session, at.stamp.time, &mut |step, moment| {
-        let rafts = || {
-            step.world()
-                .nodes()
-                .filter(|node| node.power() == Power::Up)
-                .filter_map(|node| Some(node.server()?.raft()))
-        };
-        let mut voters = rafts().map(|raft| raft.configuration().voters());
-        let first = voters.next();
-        is_disputed = voters.any(|other| Some(other) != first);
-        if step.position() <= at {
-            last = moment;
-        }
-        // A member that has just started knows the membership only once it has applied its log.
-        step.position() < at || rafts().any(|raft| raft.log().applied() < raft.log().committed())
-    });
-    let mut builder = Builder::new(&recording);
-    let Some(moment) = recording.moments.get(last) else {
-        return builder.finish(Answer::Unknown, None);
-    };
-    builder.add_faults_in(last);
-    if is_disputed {
-        return builder.finish(Answer::MembershipDisputed, None);
+    let mut recorder = Recorder::new(session, at.stamp.time);
+    if !recorder.record_until(&mut |replay, _| replay.position() >= at) {
+        return unknown();
     }
-    let states = &moment.after;
-    let voters = states.iter().filter(|state| state.is_voter).count();
-    let running = (0..states.len())
-        .filter(|member| states[*member].is_voter && states[*member].power == Power::Up);
-    let group = running
-        .map(|member| voters - out_of_reach(states, member).len())
-        .max();
-    builder.finish(
-        Answer::Reach(group.unwrap_or(0), voters, voters / 2 + 1),
-        None,
-    )
+    let last = recorder.moment();
+    let is_caught_up = |node: &sim::Node| {
+        let server = node.server().filter(|_| node.power() == Power::Up);
+        server.is_none_or(|server| {
+            server.state().consistent_index() >= server.raft().log().committed()
+        })
+    };
+    if !recorder.replay().world().nodes().all(is_caught_up) {
+        recorder.record_until(&mut |replay, _| replay.world().nodes().all(is_caught_up));
+    }
+    let recording = recorder.finish();
+    let (mut builder, states) = (Builder::new(&recording), &recording.moments[last].after);
+    builder.add_faults_in(last, false);
+    let running = || {
+        (0..states.len()).filter(|member| {
+            states[*member].power == Power::Up
+                && states[*member].is_voter
+                && states[*member].voters.contains(*member)
+        })
+    };
+    // A member that starts applies its log, which can change the list of members.
+    let settled = &recording.moments[recording.moments.len() - 1].after;
+    let best = running().max_by_key(|member| within_reach(states, *member).len());
+    let answer = match best {
+        None => Answer::NobodyRuns,
+        Some(best) if running().any(|other| settled[other].voters != settled[best].voters) => {
+            Answer::MembershipDisputed
+        }
+        Some(best) => Answer::Reach(within_reach(states, best).len(), states[best].voters.len()),
+    };
+    builder.finish(answer, None)
 }
 
-pub(crate) fn explain_old_entry(session: &Session, name: &str, time: Micros) -> Explanation {
-    let stretch = (time.since(SETTLING_TIME), time + SETTLING_TIME);
-    let recording = Recording::of_stretches(session, vec![stretch], &mut |_, _| {});
-    let (mut builder, mut answer) = (Builder::new(&recording), Answer::Unknown);
-    for (at, leader, _, decision) in recording
-        .decisions()
-        .into_iter()
-        .filter(|found| recording.name(found.1) == name)
-    {
-        match decision {
-            Decision::CommitWaitsForOwnTerm { index, term, .. } if recording.time(at) <= time => {
-                builder.member(at, leader, move |who| {
-                    Step::DidNotCommit(who, index.0, term.0)
-                });
-                answer = Answer::OldEntryWaits(name.to_owned(), term.0);
-            }
-            Decision::Committed { to, .. } if answer != Answer::Unknown => {
-                builder.member(at, leader, move |who| Step::CommittedUpTo(who, to.0));
-                break;
-            }
-            _ => {}
-        }
+/// Explains why a leader did not count the copies of an older entry, and shows when it committed that after all.
+pub(crate) fn explain_old_entry(session: &Session, decision: DecisionId) -> Explanation {
+    let Some((_, leader, _, Decision::CommitWaitsForOwnTerm { index, term, own })) =
+        replay_decision(session, decision)
+    else {
+        return unknown();
+    };
+    let is_settled = |replay: &FactReplay<'_>| {
+        let raft = replay
+            .world()
+            .node(leader)
+            .and_then(sim::Node::server)
+            .map(etcd::Server::raft);
+        raft.is_none_or(|raft| {
+            raft.term() > own || raft.leader() != raft.id() || raft.log().committed() >= index
+        })
+    };
+    let (mut recorder, mut has_begun) = (Recorder::new(session, decision.at), false);
+    recorder.record_until(&mut |replay, _| {
+        let mut decisions = replay.facts.iter().filter_map(raft_decision);
+        has_begun |= decisions.any(|found| {
+            found.0 == leader && matches!(found.2, Decision::CommitWaitsForOwnTerm { .. })
+        });
+        has_begun && is_settled(replay)
+    });
+    let recording = recorder.finish();
+    let (mut builder, who) = (Builder::new(&recording), MemberIndex(leader));
+    if let Some(at) = recording.place_of(decision) {
+        builder.member(at, leader, Step::DidNotCommit(who, index, term));
     }
-    builder.finish(answer, None)
+    let mut commits = recording.commits();
+    if let Some((at, _)) =
+        commits.find(|(_, commit)| (commit.leader, commit.entry_term) == (leader, own))
+    {
+        builder.member(at, leader, Step::CommittedWithOwn(who, index, own));
+    }
+    builder.finish(Answer::OldEntryWaits(who, term), None)
 }

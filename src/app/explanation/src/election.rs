@@ -1,184 +1,310 @@
 //! Explains a candidate's round of votes, and the rounds that led to it.
 
-use raft::{Body, Decision};
-use session::Session;
-use units::Micros;
+use raft::{Decision, Role};
+use session::{FactReplay, Session, model::VoteReason};
+use sim::{DecisionId, Node, Power, facts::Fact};
+use units::{MemberIndex, Micros};
 
 use crate::{
-    Answer, Explanation, Step,
-    builder::Builder,
-    recording::{At, Recording},
-    round::{Round, add_delayed_contact, find_rounds, last_contact},
+    Answer, Explanation, Loss, LossReason, Step, Win,
+    builder::{Builder, unknown},
+    recorder::Recorder,
+    recording::{MessageAt, Recording, delivered_packet, raft_decision},
+    round::{RecordedRound, add_delayed_contact, find_rounds, last_contact},
 };
-
-/// How many election timeouts before the event the replay starts. A timer runs for at most two.
-const LOOKBACK_TIMEOUTS: u64 = 5;
-
-/// How long a round may still be won after the console has reported a refusal.
-const VOTING_TIME: Micros = Micros::from_ms(200);
 
 /// The number of rounds that are shown, the explained one included.
 const ROUNDS_MAX: usize = 4;
 
+/// Something that restarted a member's election timer.
+enum TimerStart {
+    /// A leader's message, which set out at this time.
+    Contact(Micros),
+    ProcessStart(Micros),
+    Round(DecisionId),
+}
+
+fn timer_start(replay: &FactReplay<'_>, member: usize) -> Option<TimerStart> {
+    let node = replay.world().node(member)?;
+    let round = replay.facts.iter().find_map(|fact| match fact {
+        Fact::Decided {
+            id,
+            member: own,
+            decision: sim::Decision::Raft(Decision::Campaigns { .. }),
+            ..
+        } if *own == member => Some(*id),
+        _ => None,
+    });
+    let raft = node.server()?.raft();
+    let contact = delivered_packet(&replay.facts).filter(|packet| {
+        packet.to == member
+            && packet
+                .messages()
+                .any(|message| message.is_from_leader() && message.term == raft.term())
+    });
+    let now = replay.world().now();
+    (round.map(TimerStart::Round))
+        .or(contact.map(|packet| TimerStart::Contact(packet.leg.0)))
+        .or((raft.role() == Role::Leader && !replay.facts.is_empty())
+            .then_some(TimerStart::Contact(now)))
+        .or((node.started_at() == now).then_some(TimerStart::ProcessStart(now)))
+}
+
+/// Returns when the story of a round begins: with the candidate's last contact with a leader, with the start of
+/// its process, or else with the earliest of its rounds that can be shown.
+pub fn start_of_election(session: &Session, candidate: MemberIndex, round: DecisionId) -> Micros {
+    let (mut start, mut rounds) = (round.at, 0);
+    let find = |replay: &FactReplay<'_>| timer_start(replay, candidate.0);
+    for found in session.search_back(round.at, &find) {
+        match found {
+            TimerStart::Round(id) if id <= round => (start, rounds) = (id.at, rounds + 1),
+            TimerStart::Contact(time) | TimerStart::ProcessStart(time) if rounds > 0 => {
+                return time;
+            }
+            _ => {}
+        }
+        if rounds == ROUNDS_MAX {
+            break;
+        }
+    }
+    start
+}
+
 /// Adds the last contact of a round's candidate with a leader. Returns whether there was one.
-fn add_last_contact(builder: &mut Builder<'_>, round: &Round<'_>) -> bool {
-    let decisions = builder.recording.decisions();
+fn add_last_contact(
+    builder: &mut Builder<'_>,
+    all: &[RecordedRound<'_>],
+    first: &RecordedRound<'_>,
+) -> bool {
+    let (recording, candidate) = (builder.recording, first.round.candidate());
     // An earlier round that is not shown has restarted the timer too.
-    let has_asked_since = |contact: At| {
-        decisions.iter().any(|found| {
-            (contact..round.at).contains(&found.0)
-                && found.0.0 != round.at.0
-                && found.1 == round.candidate
-                && matches!(found.3, Decision::Campaigns { .. })
+    let has_asked_since = |contact: &MessageAt<'_>| {
+        all.iter().any(|other| {
+            other.round.candidate() == candidate && (contact.at.0..first.at.0).contains(&other.at.0)
         })
     };
-    let Some((_, sent)) = last_contact(builder.recording, round.candidate, round.at)
-        .filter(|(at, _)| !has_asked_since(*at))
+    let Some(read) =
+        last_contact(recording, candidate, first.at).filter(|read| !has_asked_since(read))
     else {
         return false;
     };
-    if !add_delayed_contact(builder, round.candidate, round.at) {
-        let to = builder.recording.name(round.candidate);
-        builder.message(sent, move |who| Step::LastContact(who, to.clone()));
+    if add_delayed_contact(builder, candidate, first.at) {
+        return true;
     }
-    true
+    let sent = recording
+        .packet(read.packet.id)
+        .map(|(at, _)| MessageAt { at, ..read });
+    let step = Step::LastContact(MemberIndex(read.packet.from), MemberIndex(candidate));
+    sent.map(|sent| builder.message(sent, step)).is_some()
 }
 
-/// Adds why each other candidate of the `earlier` rounds lost, and returns why `won` was won.
+/// Whether the winner's timer was the first to run out, and it needed no second attempt.
+fn was_first(recording: &Recording, all: &[RecordedRound<'_>], won: &RecordedRound<'_>) -> bool {
+    let (first, winner) = (&all[0], won.round.candidate());
+    let mut own = all
+        .iter()
+        .filter(|other| other.round.candidate() == winner && other.at < won.at);
+    let is_campaigning = |state: &crate::MemberState| {
+        state.power == Power::Up && matches!(state.role, Some(Role::PreCandidate | Role::Candidate))
+    };
+    first.round.candidate() == winner
+        && first.follows_timeout(recording)
+        && own.all(|other| {
+            other.round.is_won() && other.round.candidacy.term == won.round.candidacy.term
+        })
+        && !recording.moments[first.at.0]
+            .before
+            .iter()
+            .any(is_campaigning)
+}
+
+/// Adds why each other candidate lost its latest round, and returns why `won` was won.
 fn add_rivals(
     builder: &mut Builder<'_>,
-    earlier: &[Round<'_>],
-    won: &Round<'_>,
-    (at, votes, voters): (At, u32, u32),
+    all: &[RecordedRound<'_>],
+    earlier: &[&RecordedRound<'_>],
+    won: &RecordedRound<'_>,
 ) -> Answer {
-    let (recording, term) = (builder.recording, won.term.0);
-    let (winner, first) = (
-        recording.name(won.candidate),
-        earlier
-            .first()
-            .filter(|first| first.at < won.at)
-            .unwrap_or(won),
-    );
-    let mut answer = Answer::Won(winner.clone(), term, votes, voters);
-    let mut rivals = vec![won.candidate];
-    for round in earlier.iter().rev() {
-        if rivals.contains(&round.candidate) {
+    let (win, recording) = (Win::of(won.round), builder.recording);
+    let mut answer = match was_first(recording, all, won) {
+        _ if win.voters == 1 => Answer::WonAlone(win),
+        _ if won.is_transfer => Answer::WonByTransfer(win),
+        true => Answer::WonFirst(win),
+        false => Answer::Won(win),
+    };
+    let own_start = earlier
+        .iter()
+        .rfind(|other| other.round.candidate() == won.round.candidate() && other.round.is_won());
+    let own_start = own_start.map_or(won.at, |pre_vote| pre_vote.at);
+    let mut seen = units::MemberSet::of(won.round.candidate());
+    for rival in earlier.iter().rev() {
+        let is_latest = !seen.contains(rival.round.candidate());
+        seen.insert(rival.round.candidate());
+        let Some(loss) = Loss::of(rival.round).filter(|_| is_latest) else {
             continue;
-        }
-        rivals.push(round.candidate);
-        match round.answer_loss(recording, recording.time(at)) {
-            Answer::LogWasBehind(rival, _)
-                if round.at < won.at && matches!(answer, Answer::Won(..)) =>
-            {
-                answer = Answer::WonOverStaleLog(winner.clone(), term, rival);
-            }
-            Answer::Unknown => {}
-            reason => _ = builder.other((at.0, usize::MAX), None, Step::RivalLost(reason)),
+        };
+        let is_log_behind = |reason: &LossReason| {
+            matches!(
+                reason,
+                LossReason::Refused(_, VoteReason::LogBehind | VoteReason::LogOlder(_))
+            )
+        };
+        // The refusals decided it if the voters that gave them would have made a majority.
+        let refusers: usize = loss
+            .reasons
+            .iter()
+            .filter(|reason| is_log_behind(reason))
+            .map(LossReason::voter_count)
+            .sum();
+        let count = rival.round.count();
+        if answer == Answer::Won(win)
+            && rival.at < own_start
+            && count.votes + refusers >= count.needed
+            && refusers > 0
+        {
+            answer = Answer::WonOverStaleLog(win, loss.candidacy.member);
+        } else {
+            builder.add(rival.end.max(won.end), None, Step::RivalLost(loss));
         }
     }
-    // A full list may lack earlier rounds.
-    let is_unrivaled = rivals.len() == 1 && earlier.len() < ROUNDS_MAX - 1;
-    match is_unrivaled && voters > 1 && first.follows_timeout(recording) {
-        true => Answer::WonFirst(winner, term, votes, voters),
-        false => answer,
-    }
+    answer
 }
 
-pub(crate) fn explain(session: &Session, candidate: &str, time: Micros) -> Explanation {
-    let flags = &session.world().config().flags;
-    let from = time.since(Micros(LOOKBACK_TIMEOUTS * flags.election.0));
-    let recording =
-        Recording::of_stretches(session, vec![(from, time + VOTING_TIME)], &mut |_, _| {});
-    let mut builder = Builder::new(&recording);
-    let mut rounds = find_rounds(&recording);
-    // A round that starts as the console reports the previous one's failure has no votes yet.
-    let is_explained = |round: &Round<'_>| {
-        let has_started = recording.time(round.at) < time
-            || round
-                .win(&recording)
-                .is_some_and(|win| recording.time(win.0) <= time);
-        recording.name(round.candidate) == candidate && has_started
+/// Whether a new leader's log has the last entry that any member knows to be committed.
+fn has_committed_entries(replay: &FactReplay<'_>, winner: usize) -> bool {
+    let world = replay.world();
+    let Some(log) = world
+        .node(winner)
+        .and_then(Node::server)
+        .map(|server| server.raft().log())
+    else {
+        return false;
     };
-    let Some(last) = rounds.iter().rposition(is_explained) else {
-        return builder.finish(Answer::Unknown, None);
-    };
-    let win = rounds[last].win(&recording);
-    let (start, end) = (rounds[last].at, win.map_or((usize::MAX, 0), |win| win.0));
-    let explained = rounds.remove(last);
-    let earlier_win = rounds
-        .iter()
-        .filter_map(|round| round.win(&recording))
-        .map(|win| win.0)
-        .filter(|at| *at < start)
-        .max();
-    rounds.retain(|round| {
-        Some(round.at) > earlier_win && round.at < end && recording.time(round.at) < time
+    let (index, term) = replay.last_committed();
+    world.rules() == raft::Rules::default()
+        && (log.term(index) == Some(term) || index < log.first_index())
+}
+
+pub(crate) fn explain(session: &Session, candidate: MemberIndex, id: DecisionId) -> Explanation {
+    let mut recorder = Recorder::new(session, start_of_election(session, candidate, id));
+    recorder.record_until(&mut |replay, _| {
+        replay
+            .rounds()
+            .any(|round| round.id == id && round.end.is_some())
     });
-    rounds.drain(..rounds.len().saturating_sub(ROUNDS_MAX - 1));
-    let loss = win
-        .is_none()
-        .then(|| explained.answer_loss(&recording, time));
-    // A win shows each round that began a term. Otherwise, only a candidate's latest round matters, and only
-    // if it reached a voter or led to this one.
-    let matters = |(index, round): &(usize, &Round<'_>)| {
-        let is_latest = rounds[index + 1..]
-            .iter()
-            .all(|later| later.candidate != round.candidate);
-        let has_reached_voter = round.requests.iter().any(|sent| {
+    // Wiped disks can break the argument, so it is checked.
+    let is_complete = has_committed_entries(recorder.replay(), candidate.0);
+    let recording = recorder.finish();
+    let (mut builder, all) = (Builder::new(&recording), find_rounds(&recording));
+    let Some(explained) = all.iter().find(|other| other.round.id == id) else {
+        return unknown();
+    };
+    let (round, end) = (explained.round, explained.end);
+    let (is_elected, loss) = (
+        round.is_won() && !round.candidacy.is_pre_vote,
+        Loss::of(round),
+    );
+    // The rounds before another member's election belong to that one.
+    let is_election =
+        |other: &&RecordedRound<'_>| other.round.is_won() && !other.round.candidacy.is_pre_vote;
+    let previous_election = all
+        .iter()
+        .filter(is_election)
+        .map(|other| other.end)
+        .filter(|at| *at < explained.at)
+        .max();
+    let mut earlier: Vec<&RecordedRound<'_>> = all
+        .iter()
+        .filter(|other| {
+            other.round.id != id
+                && other.at < end
+                && Some(other.at) > previous_election
+                && round.voters.contains(other.round.candidate())
+        })
+        .filter(|other| other.round.candidate() != candidate.0 || other.at < explained.at)
+        .collect();
+    let is_own_pre_vote = |other: &RecordedRound<'_>| {
+        other.round.candidate() == candidate.0
+            && other.round.is_won()
+            && other.end.0 == explained.at.0
+    };
+    let has_met_rival = |loss: &Loss| {
+        let mut reasons = loss.reasons.iter();
+        reasons.any(|reason| {
+            matches!(
+                reason,
+                LossReason::Beaten(_)
+                    | LossReason::Followed(_)
+                    | LossReason::Refused(
+                        _,
+                        VoteReason::VotedFor(_) | VoteReason::HasLeader(_) | VoteReason::TermTaken
+                    )
+            )
+        })
+    };
+    // An election shows each round that began a term. Otherwise, only a rival's latest round matters, and only if
+    // it reached a voter.
+    let matters = |other: &&RecordedRound<'_>| {
+        let is_latest = earlier.iter().all(|later| {
+            later.at <= other.at || later.round.candidate() != other.round.candidate()
+        });
+        let has_reached_voter = other.requests.iter().any(|sent| {
             recording
                 .delivery(sent.packet.id)
                 .is_some_and(|at| at < end)
         });
-        let raises_term = loss.is_none() && !round.is_pre_vote;
-        raises_term
-            || is_latest
-                && match round.candidate == explained.candidate {
-                    true => round.is_pre_vote && !explained.is_pre_vote,
-                    false => {
-                        has_reached_voter
-                            && matches!(
-                                loss,
-                                None | Some(Answer::TermWasTaken(..) | Answer::Withdrew(_))
-                            )
-                    }
-                }
+        let is_rival = other.round.candidate() != candidate.0 && is_latest && has_reached_voter;
+        is_elected && !other.round.candidacy.is_pre_vote
+            || is_rival && (is_elected || loss.as_ref().is_some_and(has_met_rival))
     };
-    let shown: Vec<&Round<'_>> = rounds
+    let mut shown: Vec<&RecordedRound<'_>> = earlier.iter().copied().filter(matters).collect();
+    let pre_vote = all.iter().find(|other| is_own_pre_vote(other));
+    shown.drain(
+        ..shown
+            .len()
+            .saturating_sub(ROUNDS_MAX - 1 - usize::from(pre_vote.is_some())),
+    );
+    earlier
+        .retain(|other| is_own_pre_vote(other) || shown.iter().any(|shown| shown.at == other.at));
+    for other in [explained]
+        .into_iter()
+        .chain(pre_vote)
+        .chain(shown.iter().copied())
+    {
+        other.add_rows(&mut builder, end);
+    }
+    let own = shown
         .iter()
-        .enumerate()
-        .filter(matters)
-        .map(|(_, round)| round)
-        .collect();
-    for round in shown.iter().chain([&&explained]) {
-        round.add_rows(&mut builder, end);
-    }
-    let first = shown.first().filter(|first| first.at < start);
-    if !first.is_some_and(|first| add_last_contact(&mut builder, first)) {
-        add_last_contact(&mut builder, &explained);
-    }
-    let Some((at, votes, voters)) = win else {
-        builder.add_leader_changes();
-        return builder.finish(loss.unwrap_or(Answer::Unknown), None);
+        .copied()
+        .chain(pre_vote)
+        .filter(|other| other.round.candidate() == candidate.0);
+    add_last_contact(
+        &mut builder,
+        &all,
+        own.min_by_key(|other| other.at).unwrap_or(explained),
+    );
+    let answer = match loss {
+        Some(loss) => Answer::Lost(loss),
+        None if is_elected => {
+            let elected = recording.facts_in(end.0).find(|(_, fact)| {
+                matches!(raft_decision(fact), Some((.., Decision::Elected { .. })))
+            });
+            builder.member(
+                elected.map_or(end, |(at, _)| at),
+                candidate.0,
+                Step::Elected(Win::of(round)),
+            );
+            if is_complete && !recording.lacks_rules && round.voters.len() > 1 {
+                builder.add(end, None, Step::HasEveryCommittedEntry(candidate));
+            }
+            add_rivals(&mut builder, &all, &earlier, explained)
+        }
+        None if round.is_won() => Answer::WonPreVote(Win::of(round)),
+        None if recording.is_cut_short => Answer::Unknown,
+        None => Answer::StillOpen(round.candidacy, round.count(), round.silent()),
     };
-    let term = explained.term.0;
-    builder.member(at, explained.candidate, move |who| {
-        Step::Elected(who, term, votes, voters)
-    });
-    let last_index = explained
-        .requests
-        .first()
-        .and_then(|sent| match sent.message.body {
-            Body::Vote { last_index, .. } => Some(last_index),
-            _ => None,
-        });
-    let answer = add_rivals(&mut builder, &rounds, &explained, (at, votes, voters));
-    // Wiped disks can break the argument too, so it is checked against the commit index.
-    if !recording.lacks_rules && last_index >= Some(recording.moments[at.0].committed) {
-        builder.other(
-            (at.0, usize::MAX),
-            None,
-            Step::HasEveryCommittedEntry(candidate.to_owned()),
-        );
-    }
+    // The faults up to the end of a lost round can be its cause.
+    builder.end = (!is_elected).then(|| end.0.min(recording.moments.len() - 1) + 1);
+    builder.add_leader_changes();
     builder.finish(answer, None)
 }

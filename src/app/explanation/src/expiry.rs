@@ -1,171 +1,237 @@
 //! Explains a lease's expiry: the grant, each restart of the countdown, and the revoke.
 //!
-//! A lease can live for hours, so only the stretches in which its deadline was set are replayed. Each is
-//! found from the deadline that it left behind.
+//! A lease can live for hours, so until the revoke only those moments are replayed at which the countdown was
+//! started, a fault was injected or the leader changed.
 
-use session::{ReplayedStep, Session, model::EntryRequest, view::RequestKey};
+use session::{FactReplay, Session, model::EntryRequest, view::RequestKey};
 use sim::{
-    Owner,
+    Owner, Trail,
     facts::{ClientFact, Fact},
 };
-use units::{Index, LeaseId, Micros};
+use units::{LeaseId, MemberIndex, MemberSet, Micros};
 
 use crate::{
     Answer, Explanation, Lane, Span, Step, Subject,
-    builder::Builder,
+    builder::{Builder, unknown},
     call::request_arrow,
-    recording::{Recording, SETTLING_TIME},
-    write::{add_watches, add_write},
+    faults::missing_for_majority,
+    recorder::Recorder,
+    recording::{At, Recording},
+    write::{Commit, add_watches, add_write},
 };
 
-/// The number of leader changes that are followed back from the expiry.
-const LEADER_CHANGES_MAX: usize = 12;
+/// The number of faults, and of changes of the leader, that are shown.
+const CHANGES_MAX: usize = 12;
 
 /// A leader's countdown of one lease.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct Countdown {
     leader: usize,
     /// The deadline on the leader's own clock.
-    reading: Micros,
     deadline: Micros,
-    ttl: Micros,
-    /// When the deadline was set, if no grace period was added.
-    set_at: Micros,
+    ttl: Span,
 }
 
-fn countdowns(step: &ReplayedStep<'_>, lease: LeaseId) -> Vec<Countdown> {
-    let nodes = step.world().nodes().enumerate();
-    let found = nodes.filter_map(|(leader, node)| {
-        let lessor = &node.server()?.state().lessor;
-        let (reading, ttl) = (
-            lessor.expiry(lease)?,
-            Micros::from_secs(lessor.get(lease)?.ttl.unsigned_abs()),
-        );
-        let deadline = node.clock().true_time_of(reading);
-        Some(Countdown {
-            leader,
-            reading,
-            deadline,
-            ttl,
-            set_at: deadline.since(node.clock().true_duration(ttl)),
-        })
-    });
+fn countdowns(replay: &FactReplay<'_>, lease: LeaseId) -> Vec<Countdown> {
+    let found = replay
+        .world()
+        .nodes()
+        .enumerate()
+        .filter_map(|(leader, node)| {
+            let lessor = &node.server()?.state().lessor;
+            Some(Countdown {
+                leader,
+                deadline: lessor.expiry(lease)?,
+                ttl: Span(Micros::from_secs(lessor.get(lease)?.ttl.unsigned_abs())),
+            })
+        });
     found.collect()
 }
 
-/// Returns what `read` finds in the state just before `time`.
-fn read_before<T: Default>(
-    session: &Session,
-    time: Micros,
-    read: &dyn Fn(&ReplayedStep<'_>) -> T,
-) -> T {
-    let mut found = T::default();
-    session.replay_facts(time, &mut |step| {
-        found = read(&step);
-        false
-    });
-    found
+/// A step in which the countdown was started.
+#[derive(Clone, Copy)]
+struct Start {
+    moment: usize,
+    countdown: Countdown,
+    /// The time that was left then.
+    left: Span,
+    cause: StartCause,
 }
 
-/// Returns the stretches in which the lease was granted, last renewed, and taken over by new leaders.
-fn find_stretches(session: &Session, lease: LeaseId, revoked: Micros) -> Vec<(Micros, Micros)> {
-    let granted = session.grant_time(lease, revoked).unwrap_or_default();
-    let grace = session.world().config().flags.election;
-    let mut stretches = vec![(granted.since(SETTLING_TIME), granted + SETTLING_TIME)];
-    let changes = session
-        .leader_changes_before(revoked)
-        .take_while(|time| *time > granted);
-    let mut ends = [revoked]
-        .into_iter()
-        .chain(changes)
-        .take(LEADER_CHANGES_MAX)
-        .peekable();
-    while let Some(end) = ends.next() {
-        let reign_start = ends.peek().copied().unwrap_or(granted);
-        // The stretch before a change shows the fault or the election that caused it.
-        stretches.push((end.since(SETTLING_TIME), end + SETTLING_TIME));
-        let set_at = read_before(session, end, &|step| countdowns(step, lease))
-            .iter()
-            .map(|countdown| countdown.set_at)
-            .max();
-        if let Some(set_at) = set_at {
-            stretches.push((
-                set_at.since(grace + SETTLING_TIME),
-                (set_at + SETTLING_TIME).min(end),
-            ));
-            if set_at > reign_start + grace + grace {
-                break;
-            }
-        }
-    }
-    stretches
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum StartCause {
+    Grant,
+    Renewal,
+    /// A new leader added this grace period.
+    Takeover(Span),
 }
 
-/// The log entry at `index` was proposed at `proposed`, and first applied at `applied`.
-pub(crate) fn explain(
-    session: &Session,
-    index: Index,
-    (proposed, applied): (Micros, Micros),
-) -> Explanation {
-    let revoke = vec![
-        (proposed, proposed + Micros::from_secs(1)),
-        (applied.since(Micros::from_secs(1)), applied + SETTLING_TIME),
-    ];
-    let first = Recording::of_stretches(session, revoke.clone(), &mut |_, _| {});
-    let request = first.facts().find_map(|(_, fact)| match fact {
-        Fact::Applied {
-            request,
-            index: own,
+/// `is_extended` says whether more than the TTL is left. A new leader can also grant or renew a lease in its first step.
+fn cause_of_start(facts: &[Fact], is_extended: bool, is_new: bool) -> StartCause {
+    let extension = facts.iter().find_map(|fact| match fact {
+        Fact::Decided {
+            decision: sim::Decision::Server(etcd::Decision::LeasesExtended { extension, .. }),
             ..
-        } if *own == index => Some(*request),
+        } => Some(Span(*extension)),
         _ => None,
     });
-    let find_revoke = |recording: &Recording| {
-        recording.facts().find_map(|(at, fact)| match fact {
-            Fact::Revoking {
-                member,
-                request: own,
-                lease,
-            } if Some(*own) == request => Some((at, *member, *own, *lease)),
-            _ => None,
-        })
-    };
-    let Some((.., lease)) = find_revoke(&first) else {
-        return Builder::new(&first).finish(Answer::Unknown, None);
-    };
-    let (mut changes, mut known) = (Vec::new(), None::<Vec<Countdown>>);
-    let unanswered = read_before(session, proposed, &|step| step.unanswered_renewal(lease));
-    let mut stretches = [find_stretches(session, lease, proposed), revoke].concat();
-    stretches.extend(unanswered.map(|renewal| (renewal.since, renewal.since + SETTLING_TIME)));
-    let recording = Recording::of_stretches(session, stretches, &mut |step, moment| {
-        let now = countdowns(step, lease);
-        // A stretch's first state has no facts, and may differ from the end of the previous stretch.
-        if let Some(earlier) = known.as_ref().filter(|_| !step.facts.is_empty()) {
-            let is_new = |new: &&Countdown| {
-                earlier
-                    .iter()
-                    .all(|old| (old.leader, old.reading) != (new.leader, new.reading))
-            };
-            changes.extend(
-                now.iter()
-                    .filter(is_new)
-                    .map(|countdown| (moment, *countdown)),
-            );
+    match extension.filter(|_| is_extended) {
+        Some(grace) => StartCause::Takeover(grace),
+        None if is_new => StartCause::Grant,
+        None => StartCause::Renewal,
+    }
+}
+
+/// Returns the members that have applied a lease's grant.
+fn holders(replay: &FactReplay<'_>, lease: LeaseId) -> MemberSet {
+    let nodes = replay.world().nodes().enumerate();
+    nodes
+        .filter(|(_, node)| node.state().lessor.get(lease).is_some())
+        .map(|(member, _)| member)
+        .collect()
+}
+
+/// Returns the lease of a revoke that a step proposed.
+fn revoked_lease(fact: &Fact, revoke: u64) -> Option<LeaseId> {
+    match fact {
+        Fact::Revoking { request, lease, .. } if *request == revoke => Some(*lease),
+        _ => None,
+    }
+}
+
+/// Replays the life of the lease that `revoke` ended. Returns the starts of its countdown, and its last renewal if
+/// that had no reply.
+fn record(
+    session: &Session,
+    revoke: &Trail,
+) -> Option<(Recording, Vec<Start>, Option<EntryRequest>)> {
+    let mut replay = session.replay_facts(revoke.named);
+    let lease = loop {
+        if !replay.step() || replay.world().now() > revoke.named {
+            return None;
         }
-        known = Some(now);
-    });
-    let mut builder = Builder::new(&recording);
-    let Some((at, leader, request, _)) = find_revoke(&recording) else {
-        return builder.finish(Answer::Unknown, None);
+        if let Some(lease) = replay
+            .facts
+            .iter()
+            .find_map(|fact| revoked_lease(fact, revoke.request))
+        {
+            break lease;
+        }
     };
-    changes.retain(|(moment, _)| *moment < at.0);
-    let (renewal, restarts) = add_countdowns(&mut builder, session, lease, &changes);
+    let (times, unanswered) = (
+        replay.countdown_starts(lease),
+        replay.unanswered_renewal(lease),
+    );
+    let since = times.renewed.or(times.granted).unwrap_or_default();
+    let mut instants: Vec<Micros> = times
+        .takeovers
+        .into_iter()
+        .filter(|time| *time >= since)
+        .collect();
+    let since = times
+        .renewed
+        .or(times.granted)
+        .or(instants.first().copied())
+        .unwrap_or(revoke.named);
+    instants.extend(session.fault_times(since, revoke.named).take(CHANGES_MAX));
+    instants.extend(
+        session
+            .leader_change_times(since, revoke.named)
+            .take(CHANGES_MAX),
+    );
+    instants.extend(
+        [since, revoke.named]
+            .into_iter()
+            .chain(unanswered.map(|renewal| renewal.since)),
+    );
+    let mut recorder = Recorder::new(
+        session,
+        instants.iter().copied().chain(times.granted).min()?,
+    );
+    let (mut starts, mut known) = (Vec::new(), countdowns(recorder.replay(), lease));
+    let mut have_lease = holders(recorder.replay(), lease);
+    let mut visit = |replay: &FactReplay<'_>, moment| {
+        let had_lease = std::mem::replace(&mut have_lease, holders(replay, lease));
+        let earlier = std::mem::replace(&mut known, countdowns(replay, lease));
+        // The state after a gap has no facts. A renewal that only a deposed leader has got changes nothing.
+        let new = known
+            .iter()
+            .filter(|new| !replay.facts.is_empty() && !earlier.contains(new));
+        for countdown in new.filter(|new| replay.world().leader() == Some(new.leader)) {
+            let now = replay
+                .world()
+                .node(countdown.leader)
+                .map(|node| node.clock().monotonic_reading(replay.world().now()));
+            let left = Span(countdown.deadline.since(now.unwrap_or_default()));
+            starts.push(Start {
+                moment,
+                countdown: *countdown,
+                left,
+                cause: cause_of_start(
+                    &replay.facts,
+                    left.0 > countdown.ttl.0,
+                    !had_lease.contains(countdown.leader),
+                ),
+            });
+        }
+    };
+    if let Some(granted) = times.granted {
+        // The leader need not be the first to apply the grant.
+        recorder.record_through(granted, &mut visit);
+        if countdowns(recorder.replay(), lease).is_empty() {
+            recorder.record_until(&mut |replay, moment| {
+                visit(replay, moment);
+                !countdowns(replay, lease).is_empty()
+            });
+        }
+    }
+    if let Some(renewal) = unanswered {
+        recorder.record_instants(
+            instants
+                .extract_if(.., |time| *time <= renewal.since)
+                .collect(),
+            &mut visit,
+        );
+        // The renewal's arrow needs its fate.
+        let arrivals = recorder
+            .replay()
+            .world()
+            .client_packets()
+            .map(|packet| packet.arrives);
+        let end = arrivals.max().unwrap_or_default().min(revoke.named);
+        recorder.record_through(end, &mut visit);
+    }
+    recorder.record_instants(instants, &mut visit);
+    recorder.record_through(revoke.applied.unwrap_or(session.now()), &mut |_, _| {});
+    Some((recorder.finish(), starts, unanswered))
+}
+
+pub(crate) fn explain(session: &Session, revoke: &Trail) -> Explanation {
+    let Some((recording, mut starts, unanswered)) = record(session, revoke) else {
+        return unknown();
+    };
+    let Some((at, lease)) = recording
+        .facts()
+        .find_map(|(at, fact)| Some((at, revoked_lease(fact, revoke.request)?)))
+    else {
+        return unknown();
+    };
+    let mut builder = Builder::new(&recording);
+    starts.retain(|start| start.moment < at.0);
+    // The last renewal supersedes all but the grant.
+    let renewal = starts
+        .iter()
+        .rposition(|start| start.cause == StartCause::Renewal);
+    let superseded = starts.drain(..renewal.unwrap_or(0)).collect::<Vec<_>>();
+    let grant = superseded
+        .iter()
+        .filter(|start| start.cause == StartCause::Grant);
+    grant
+        .chain(&starts)
+        .for_each(|start| add_start(&mut builder, start));
     unanswered
         .into_iter()
         .for_each(|renewal| add_unanswered_renewal(&mut builder, renewal));
-    let last = changes
-        .iter()
-        .rfind(|(_, countdown)| countdown.leader == leader);
     let overdue = recording.facts_in(at.0).find_map(|(_, fact)| match fact {
         Fact::Decided {
             decision:
@@ -175,97 +241,86 @@ pub(crate) fn explain(
                     ..
                 }),
             ..
-        } if *own == lease => Some(*overdue),
+        } if *own == lease => Some(Span(*overdue)),
         _ => None,
     });
-    builder.member(at, leader, move |who| {
-        Step::FoundExpired(who, Span(overdue.unwrap_or_default()))
-    });
-    let (_, revision) = add_write(&mut builder, request, leader);
+    if let Some(overdue) = overdue {
+        builder.member(
+            at,
+            revoke.member,
+            Step::FoundExpired(MemberIndex(revoke.member), overdue),
+        );
+    }
+    let (commit, revision) = add_write(&mut builder, revoke.request, Some(revoke.member));
     revision
         .into_iter()
         .for_each(|revision| add_watches(&mut builder, revision));
-    let answer = match last {
-        Some((_, countdown)) if restarts > 0 => {
-            let lived = renewal.map(|(time, _)| Span(recording.time(at).since(time)));
-            Answer::ExpiredLate(
-                Span(countdown.ttl),
-                lived,
-                renewal.is_some_and(|(_, is_grant)| !is_grant),
-            )
-        }
-        Some((_, countdown)) => Answer::Expired(Span(countdown.ttl)),
-        None => Answer::Unknown,
-    };
+    builder.add_leader_changes();
+    let answer = answer(&recording, revoke, (at, commit), &starts);
     builder.finish(answer, None)
 }
 
-/// Adds the grant, the last renewal and each later restart. Returns when the last renewal or
-/// else the grant (`true`) was, if the replay went back that far, and the number of restarts.
-fn add_countdowns(
-    builder: &mut Builder<'_>,
-    session: &Session,
-    lease: LeaseId,
-    changes: &[(usize, Countdown)],
-) -> (Option<(Micros, bool)>, usize) {
-    let recording = builder.recording;
-    let grace_in = |moment: usize| {
-        recording.facts_in(moment).find_map(|(_, fact)| match fact {
-            Fact::Decided {
-                decision: sim::Decision::Server(etcd::Decision::LeasesExtended { extension, .. }),
-                ..
-            } => Some(*extension),
-            _ => None,
-        })
+/// Names what has made the lease last longest. `starts` begin with the grant or the last renewal, if that is known.
+fn answer(
+    recording: &Recording,
+    revoke: &Trail,
+    (proposed, commit): (At, Option<Commit>),
+    starts: &[Start],
+) -> Answer {
+    let (Some(first), Some(last), Some(applied)) = (starts.first(), starts.last(), revoke.applied)
+    else {
+        return Answer::Unknown;
     };
-    let is_grant = |moment: usize| {
-        let time = recording.moments[moment].time;
-        session
-            .grant_time(lease, time + Micros(1))
-            .is_some_and(|granted| time.since(granted) <= SETTLING_TIME)
-            && recording
-                .facts_in(moment)
-                .any(|(_, fact)| matches!(fact, Fact::Applied { .. }))
-    };
-    let renewal = changes
+    let (ttl, leader) = (last.countdown.ttl, revoke.member);
+    let since_first = |time: Micros| time.since(recording.moments[first.moment].time);
+    let end = commit.map_or(recording.moments.len(), |commit| commit.at.0);
+    // A revoke is held up if it needed another leader, or its own was without a majority in the meantime.
+    let mut states = recording.moments[proposed.0..end]
         .iter()
-        .rposition(|(moment, _)| grace_in(*moment).is_none());
-    let mut restarts = 0;
-    for (position, (moment, countdown)) in changes.iter().enumerate() {
-        let (at, ttl) = ((*moment, 0), Span(countdown.ttl));
-        let left = Span(countdown.deadline.since(recording.time(at)));
-        match grace_in(*moment) {
-            None if is_grant(*moment) => {
-                builder.member(at, countdown.leader, move |who| Step::Granted(who, ttl));
-            }
-            None if Some(position) == renewal => {
-                builder.member(at, countdown.leader, move |who| Step::LastRenewal(who, ttl));
-            }
-            Some(grace) if Some(position) > renewal => {
-                let elected = session
-                    .leader_changes_before(recording.time(at) + Micros(1))
-                    .next();
-                let cause = Subject::Election {
-                    candidate: recording.name(countdown.leader),
-                    at: elected.unwrap_or(recording.time(at)),
-                };
-                builder
-                    .member(at, countdown.leader, move |who| {
-                        Step::RestartedCountdown(who, ttl, Span(grace), left)
-                    })
-                    .caused_by(cause);
-                restarts += 1;
-            }
-            _ => {}
+        .filter(|moment| moment.time < applied)
+        .map(|moment| &moment.after);
+    let missing = states.find_map(|states| missing_for_majority(states, leader));
+    let is_held_up = missing.is_some()
+        || commit
+            .is_some_and(|commit| commit.term > recording.moments[proposed.0].before[leader].term);
+    let (waited, restarted) = (
+        applied.since(revoke.named),
+        since_first(revoke.named).since(ttl.0),
+    );
+    match last.cause {
+        StartCause::Takeover(_) if !is_held_up || restarted > waited => {
+            let is_known = !matches!(first.cause, StartCause::Takeover(_));
+            Answer::ExpiredLate(
+                ttl,
+                is_known.then(|| Span(since_first(applied))),
+                first.cause == StartCause::Renewal,
+            )
         }
+        _ if is_held_up => Answer::RevokeWaited(
+            Span(waited),
+            MemberIndex(leader),
+            missing.unwrap_or(MemberSet::EMPTY),
+        ),
+        _ => Answer::Expired(ttl),
     }
-    let renewal = renewal.map(|position| changes[position].0);
-    // A later renewal could lie before the oldest change of leader that was followed.
-    let known = renewal.filter(|_| restarts < LEADER_CHANGES_MAX / 2 - 1);
-    (
-        known.map(|moment| (recording.moments[moment].time, is_grant(moment))),
-        restarts,
-    )
+}
+
+fn add_start(builder: &mut Builder<'_>, start: &Start) {
+    let (recording, Countdown { leader, ttl, .. }) = (builder.recording, start.countdown);
+    let who = MemberIndex(leader);
+    let (step, election) = match start.cause {
+        StartCause::Grant => (Step::Granted(who, ttl), None),
+        StartCause::Renewal => (Step::LastRenewal(who, ttl), None),
+        StartCause::Takeover(grace) => (
+            Step::RestartedCountdown(who, ttl, grace, start.left),
+            recording.winning_round(leader, recording.moments[start.moment].after[leader].term),
+        ),
+    };
+    builder.member((start.moment, 0), leader, step).row.cause =
+        election.map(|round| Subject::Election {
+            candidate: who,
+            round: round.id,
+        });
 }
 
 fn add_unanswered_renewal(builder: &mut Builder<'_>, request: EntryRequest) {
@@ -277,13 +332,13 @@ fn add_unanswered_renewal(builder: &mut Builder<'_>, request: EntryRequest) {
     if let Some((at, Some(member), _)) = facts.find(|fact| {
         recording.time(fact.0) == request.since && matches!(fact.2, ClientFact::Sent(_))
     }) {
-        let step = Step::RenewalUnanswered(recording.name(member));
         let row = builder
-            .other(at, Some(Lane::Client(run)), step)
+            .add(
+                at,
+                Some(Lane::Client(run)),
+                Step::RenewalUnanswered(MemberIndex(member)),
+            )
             .arrows([request_arrow(recording, (at, member), connection)]);
-        row.caused_by(Subject::Request {
-            request,
-            at: request.since,
-        });
+        row.row.cause = Some(Subject::Request(request));
     }
 }

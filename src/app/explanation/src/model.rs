@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use raft::Role;
-use sim::Power;
-use units::{Micros, Term};
+use sim::{Node, Power, World};
+use units::{MemberSet, Micros, Names, Term};
 
 use crate::{Advice, Answer, Span, Step, Subject};
 
@@ -15,8 +15,8 @@ pub const WAIT_MIN: Micros = Micros::from_ms(200);
 pub struct Explanation {
     pub answer: Answer,
     pub advice: Option<Advice>,
-    /// The members' names.
-    pub members: Vec<String>,
+    /// The names with which the sentences are drawn.
+    pub names: Names,
     pub rows: Vec<Row>,
     /// How long the client waited for a result that it got from a member.
     pub took: Option<Span>,
@@ -45,6 +45,8 @@ pub struct Row {
     pub members: Arc<[MemberState]>,
     /// What explains this step in turn.
     pub cause: Option<Subject>,
+    /// For a confirmation, the members that have the entry on disk by then.
+    pub stored_on: MemberSet,
     /// Whether the outcome can be understood without this row.
     pub is_detail: bool,
 }
@@ -56,17 +58,52 @@ pub struct MemberState {
     pub role: Option<Role>,
     pub term: Term,
     pub is_voter: bool,
-    /// One bit for each member to or from which this one's link is cut.
-    pub cut_links: u64,
+    /// The voters as this member knows them.
+    pub voters: MemberSet,
+    /// The members to or from which nothing gets through.
+    pub cut_links: MemberSet,
     /// Those of the links that are cut in the direction away from this member.
-    pub outgoing_cuts: u64,
+    pub outgoing_cuts: MemberSet,
     /// Changes whenever the member's process starts again.
     pub epoch: u32,
 }
 
 impl MemberState {
     pub const fn is_cut_from(&self, member: usize) -> bool {
-        self.cut_links >> member & 1 == 1
+        self.cut_links.contains(member)
+    }
+
+    pub(crate) fn all_in(world: &World) -> Vec<Self> {
+        let informed = world.nodes().filter(|node| node.is_member());
+        let informed = informed.max_by_key(|node| node.state().consistent_index());
+        let is_learner =
+            |id| informed.is_some_and(|node| node.state().configuration().is_learner(id));
+        let state_of = |node: &Node| {
+            let (raft, voters) = (
+                node.server().map(etcd::Server::raft),
+                node.state().configuration().voters(),
+            );
+            Self {
+                power: node.power(),
+                role: raft.map(raft::Raft::role),
+                term: raft.map_or(node.disk().hard_state().term, raft::Raft::term),
+                is_voter: node.is_member() && !is_learner(node.identity().id),
+                voters: voters
+                    .into_iter()
+                    .filter_map(|id| world.member_index(id))
+                    .collect(),
+                cut_links: MemberSet::EMPTY,
+                outgoing_cuts: MemberSet::EMPTY,
+                epoch: node.epoch(),
+            }
+        };
+        let mut states: Vec<Self> = world.nodes().map(state_of).collect();
+        for (from, to, _) in world.links().filter(|(.., link)| link.is_blocked()) {
+            states[from].cut_links.insert(to);
+            states[from].outgoing_cuts.insert(to);
+            states[to].cut_links.insert(from);
+        }
+        states
     }
 }
 

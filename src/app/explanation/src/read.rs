@@ -1,11 +1,12 @@
 //! Shows how a linearizable read learns that its member is up to date (`ReadIndex`).
 
 use raft::{Body, Decision, ReadContext};
+use units::{MemberIndex, MemberSet};
 
 use crate::{
     Answer, Step,
     builder::Builder,
-    recording::{Sent, raft_decision},
+    recording::{MessageAt, raft_decision},
 };
 
 /// One request for a read index, which several reads can share.
@@ -32,10 +33,9 @@ pub(crate) fn add_round(builder: &mut Builder<'_>, round: ReadRound) -> Option<A
     });
     let (start, end) = match asked.first() {
         Some(sent) => {
-            let leader = recording.name(sent.packet.to);
-            builder.message(*sent, move |who| {
-                Step::AskedForReadIndex(who, leader.clone())
-            });
+            let step =
+                Step::AskedForReadIndex(MemberIndex(round.member), MemberIndex(sent.packet.to));
+            builder.message(*sent, step);
             (
                 recording.delivery(sent.packet.id)?.0,
                 told.first().map(|sent| sent.at.0),
@@ -54,9 +54,13 @@ pub(crate) fn add_round(builder: &mut Builder<'_>, round: ReadRound) -> Option<A
     });
     heartbeats.retain(|sent| sent.at.0 == start);
     if let Some(first) = heartbeats.first() {
-        let arrows = builder.arrows(&heartbeats);
+        let arrows = recording.arrows(&heartbeats);
         builder
-            .member(first.at, first.packet.from, Step::CheckedLeadership)
+            .member(
+                first.at,
+                first.packet.from,
+                Step::CheckedLeadership(MemberIndex(first.packet.from)),
+            )
             .arrows(arrows);
     }
     if recording.facts_in(start).any(|(_, fact)| {
@@ -66,16 +70,22 @@ pub(crate) fn add_round(builder: &mut Builder<'_>, round: ReadRound) -> Option<A
         )
     }) {
         let member = asked.first().map_or(round.member, |sent| sent.packet.to);
-        builder.member((start, usize::MAX), member, Step::DroppedRead);
+        builder.member(
+            (start, usize::MAX),
+            member,
+            Step::DroppedRead(MemberIndex(member)),
+        );
     }
     let answer = add_confirmation(builder, end?, heartbeats.first())?;
     if let Some(sent) = told.first()
         && let Body::ReadIndexAnswer { index, .. } = sent.message.body
     {
-        let to = recording.name(round.member);
-        builder.message(*sent, move |who| {
-            Step::ToldReadIndex(who, to.clone(), index.0)
-        });
+        let step = Step::ToldReadIndex(
+            MemberIndex(sent.packet.from),
+            MemberIndex(round.member),
+            index,
+        );
+        builder.message(*sent, step);
     }
     Some(answer)
 }
@@ -84,7 +94,7 @@ pub(crate) fn add_round(builder: &mut Builder<'_>, round: ReadRound) -> Option<A
 pub(crate) fn add_confirmation(
     builder: &mut Builder<'_>,
     moment: usize,
-    heartbeat: Option<&Sent<'_>>,
+    heartbeat: Option<&MessageAt<'_>>,
 ) -> Option<Answer> {
     let recording = builder.recording;
     recording.facts_in(moment).find_map(|(at, fact)| match raft_decision(fact)? {
@@ -100,14 +110,14 @@ pub(crate) fn add_confirmation(
                     && recording.delivery(packet.id).is_some_and(|delivered| delivered < at)
             });
             for sent in responses {
-                builder.message(sent, Step::StillFollowed);
+                builder.message(sent, Step::StillFollowed(MemberSet::of(sent.packet.from)));
             }
-            builder.member(at, leader, move |who| Step::ConfirmedLeadership(who, acks, voters));
-            Some(Answer::ReadConfirmed(recording.name(leader), acks, voters))
+            builder.member(at, leader, Step::ConfirmedLeadership(MemberIndex(leader), acks, voters));
+            Some(Answer::ReadConfirmed(MemberIndex(leader), acks, voters))
         }
         (leader, _, Decision::ReadUnconfirmed { .. }) => {
-            builder.member(at, leader, Step::SkippedCheck);
-            Some(Answer::ReadUnconfirmed(recording.name(leader)))
+            builder.member(at, leader, Step::SkippedCheck(MemberIndex(leader)));
+            Some(Answer::ReadUnconfirmed(MemberIndex(leader)))
         }
         _ => None,
     })

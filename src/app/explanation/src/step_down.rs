@@ -1,108 +1,192 @@
 //! Explains why a leader became a follower, and whether two members believed that they led.
 
-use raft::{Body, Decision, Role};
-use session::Session;
-use sim::Power;
-use units::Micros;
+use raft::{Body, Decision, Message, Role};
+use session::{FactReplay, Session};
+use sim::{DecisionId, Power};
+use units::{MemberIndex, MemberSet, Micros, Term};
 
 use crate::{
-    Answer, Explanation, Span, Step,
-    builder::Builder,
-    recording::{At, Moment, Recording, SETTLING_TIME, Sent, messages},
+    Answer, Explanation, MemberState, Span, Step,
+    builder::{Builder, unknown},
+    faults::{has_majority, within_reach},
+    recorder::{Recorder, replay_decision},
+    recording::{At, MessageAt, delivered_packet, raft_decision},
 };
 
-/// How many election timeouts before the event the replay starts. A leader checks its quorum once in each.
-const LOOKBACK_TIMEOUTS: u64 = 3;
+/// The number of faults between the election of a newer leader and the step-down that are shown.
+const FAULTS_MAX: usize = 8;
 
-pub(crate) fn explain(session: &Session, name: &str, time: Micros) -> Explanation {
-    let from = time.since(Micros(
-        LOOKBACK_TIMEOUTS * session.world().config().flags.election.0,
-    ));
-    let recording =
-        Recording::of_stretches(session, vec![(from, time + SETTLING_TIME)], &mut |_, _| {});
-    let mut builder = Builder::new(&recording);
-    let decisions = recording.decisions();
-    let found = decisions.iter().rfind(|(at, member, _, decision)| {
-        matches!(
-            decision,
-            Decision::QuorumLost { .. } | Decision::HigherTerm { .. }
-        ) && recording.name(*member) == name
-            && recording.time(*at) <= time
-            && recording.moments[at.0].before[*member].role == Some(Role::Leader)
-    });
-    let answer = match found.copied() {
-        Some((at, leader, _, Decision::QuorumLost { active, voters })) => {
-            let silent = add_silence(&mut builder, at, leader);
-            builder.member(at, leader, move |who| Step::LostQuorum(who, active, voters));
-            Answer::LostQuorum(name.to_owned(), recording.names(&silent))
+/// Whether a message tells the leader of `term` that its sender is still there.
+fn is_sign_of_life(message: &Message, term: Term) -> bool {
+    message.term == term
+        && (message.is_append_response() || matches!(message.body, Body::HeartbeatAnswer { .. }))
+}
+
+/// What starts a period in which a leader counts who responds.
+const fn is_check(decision: Decision) -> bool {
+    matches!(
+        decision,
+        Decision::LeaseKept { .. } | Decision::Elected { .. }
+    )
+}
+
+/// Returns when the last response set out that came from a voter which the leader then missed. That is the
+/// election if there was none.
+fn start_of_silence(session: &Session, (leader, term): (usize, Term), end: Micros) -> Micros {
+    enum Seen {
+        Check(Micros, bool),
+        Response(usize, Micros),
+    }
+    let find = |replay: &FactReplay<'_>| {
+        let mut decisions = replay.facts.iter().filter_map(raft_decision);
+        let check =
+            decisions.find(|(member, _, decision)| *member == leader && is_check(*decision));
+        let response = delivered_packet(&replay.facts).filter(|packet| {
+            packet.to == leader
+                && packet
+                    .messages()
+                    .any(|message| is_sign_of_life(message, term))
+        });
+        (check.map(|found| {
+            Seen::Check(
+                replay.world().now(),
+                matches!(found.2, Decision::Elected { .. }),
+            )
+        }))
+        .or(response.map(|packet| Seen::Response(packet.from, packet.leg.0)))
+    };
+    let (mut heard, mut check) = (MemberSet::EMPTY, None);
+    for seen in session.search_back(end, &find) {
+        match (seen, check) {
+            (Seen::Check(time, true), _) => return time,
+            (Seen::Check(time, false), None) => check = Some(time),
+            (Seen::Response(from, _), None) => heard.insert(from),
+            (Seen::Response(from, sent), Some(_)) if !heard.contains(from) => return sent,
+            _ => {}
         }
-        Some((at, leader, cause, Decision::HigherTerm { from, new, .. })) => {
-            if let Some((at, packet)) = cause.and_then(|id| recording.packet(id))
-                && let Some(message) = messages(packet).find(|message| message.term == new)
-            {
-                builder.message(
-                    Sent {
-                        at,
-                        packet,
-                        message,
-                    },
-                    move |who| Step::SentNewerTerm(who, new.0),
-                );
-            }
-            let sender = recording.name_of_id(from);
-            builder.member(at, leader, move |who| {
-                Step::FollowedNewerTerm(who, sender.clone(), new.0)
-            });
-            let is_repair = |moment: &Moment| {
-                let (old, new) = (moment.before.get(leader), moment.after.get(leader));
-                old.zip(new).is_some_and(|(old, new)| {
-                    (old.power, old.cut_links) != (new.power, new.cut_links)
-                })
+    }
+    check.unwrap_or(end)
+}
+
+/// Returns the running leader with the newest term, if that is newer than `term`.
+fn newer_leader(states: &[MemberState], term: Term) -> Option<usize> {
+    let leaders = (0..states.len()).filter(|member| {
+        (states[*member].role, states[*member].power) == (Some(Role::Leader), Power::Up)
+    });
+    leaders
+        .filter(|member| states[*member].term > term)
+        .max_by_key(|member| states[*member].term)
+}
+
+pub(crate) fn explain(session: &Session, id: DecisionId) -> Explanation {
+    let Some((replay, leader, cause, decision)) = replay_decision(session, id) else {
+        return unknown();
+    };
+    let (states, who) = (MemberState::all_in(replay.world()), MemberIndex(leader));
+    let (term, start) = match decision {
+        Decision::HigherTerm { old, .. } => (
+            old,
+            delivered_packet(&replay.facts).map_or(id.at, |packet| packet.leg.0),
+        ),
+        _ => (
+            states[leader].term,
+            start_of_silence(session, (leader, states[leader].term), id.at),
+        ),
+    };
+    let new = newer_leader(&states, term);
+    let elected = replay
+        .rounds()
+        .filter(|round| Some(round.candidate()) == new && round.is_won())
+        .filter_map(|round| Some(round.end?.1))
+        .max();
+    let mut recorder = Recorder::new(session, elected.map_or(start, |elected| elected.min(start)));
+    if let Some(elected) = elected.filter(|elected| *elected < start) {
+        let faults = session.fault_times(elected, start).take(FAULTS_MAX);
+        recorder.record_instants(faults.chain([elected]).collect(), &mut |_, _| {});
+        recorder.skip_to(start, &mut |_, _| {});
+    }
+    let first = recorder.moment();
+    recorder.record_through(id.at, &mut |_, _| {});
+    let recording = recorder.finish();
+    let (mut builder, Some(at)) = (Builder::new(&recording), recording.place_of(id)) else {
+        return unknown();
+    };
+    builder.start = Some(first);
+    let answer = match decision {
+        Decision::QuorumLost { active, voters } => {
+            let (silent, waited_for_disk) = add_silence(&mut builder, at, (leader, term));
+            builder.member(at, leader, Step::LostQuorum(who, active, voters));
+            Answer::LostQuorum(who, silent, waited_for_disk)
+        }
+        Decision::HigherTerm { from, new, .. }
+            if let Some(sender) = recording.member_with_id(from) =>
+        {
+            let is_cause = |packet: &sim::Packet, message: &Message| {
+                Some(packet.id) == cause && message.term == new
             };
-            builder.start = recording.moments[..at.0].iter().rposition(is_repair);
-            Answer::Deposed(name.to_owned(), recording.name_of_id(from), new.0)
+            let (sent, read) = (recording.sent(&is_cause), recording.read(&is_cause));
+            let row = builder.member(at, leader, Step::FollowedNewerTerm(who, sender, new));
+            match sent.first() {
+                Some(sent) => _ = builder.message(*sent, Step::SentNewerTerm(sender, new)),
+                None => _ = row.arrows(recording.arrows(&read)),
+            }
+            Answer::Deposed(who, sender, new)
         }
         _ => Answer::Unknown,
     };
-    if let Some((at, leader, ..)) = found {
-        add_other_leader(&mut builder, *at, *leader);
-    }
+    add_other_leader(&mut builder, at, leader);
     builder.add_leader_changes();
     builder.finish(answer, None)
 }
 
 /// Adds the last responses that the leader read, and its first heartbeats after them. Returns the voters
-/// that had not responded since its previous check.
-fn add_silence(builder: &mut Builder<'_>, end: At, leader: usize) -> Vec<usize> {
+/// that had not responded since its previous check, and whether its own disk held up its heartbeats.
+fn add_silence(
+    builder: &mut Builder<'_>,
+    end: At,
+    (leader, term): (usize, Term),
+) -> (MemberSet, bool) {
     let recording = builder.recording;
-    let previous_check = recording
+    let check = recording
         .decisions()
-        .into_iter()
-        .rfind(|(at, member, _, decision)| {
-            *at < end
-                && *member == leader
-                && matches!(
-                    decision,
-                    Decision::LeaseKept { .. } | Decision::Elected { .. }
-                )
-        });
-    let start = previous_check.map(|check| check.0).unwrap_or_default();
-    let responses = recording.sent(&|packet, message| {
-        packet.to == leader
-            && (message.is_append_response()
-                || matches!(message.body, Body::HeartbeatAnswer { .. }))
-            && recording.delivery(packet.id).is_some_and(|at| at < end)
-    });
-    let states = &recording.moments[end.0].before;
-    let mut silent = Vec::new();
-    for member in (0..states.len()).filter(|member| *member != leader && states[*member].is_voter) {
-        let last = responses.iter().rfind(|sent| sent.packet.from == member);
-        if last.and_then(|sent| recording.delivery(sent.packet.id)) <= Some(start) {
-            if let Some(sent) = last {
-                builder.message(*sent, Step::LastResponse);
+        .rfind(|(at, member, _, decision)| *at < end && *member == leader && is_check(*decision));
+    let start = check.map(|check| check.0).unwrap_or_default();
+    let responses =
+        recording.read(&|packet, message| packet.to == leader && is_sign_of_life(message, term));
+    let mut silent = MemberSet::EMPTY;
+    for member in (recording.moments[end.0].before[leader].voters - MemberSet::of(leader)).iter() {
+        let own = responses
+            .iter()
+            .filter(|read| read.packet.from == member && read.at < end);
+        let last = own.max_by_key(|read| read.at);
+        if last.is_none_or(|read| read.at < start) {
+            if let Some((read, (at, _))) =
+                last.and_then(|read| Some((read, recording.packet(read.packet.id)?)))
+            {
+                builder.message(
+                    MessageAt { at, ..*read },
+                    Step::LastResponse(MemberSet::of(member)),
+                );
             }
-            silent.push(member);
+            silent.insert(member);
         }
+    }
+    // A disk is no cause of the silence of a member that is out of reach.
+    let (period, states) = (start.0.max(1)..end.0, &recording.moments[end.0].before);
+    for member in (silent & within_reach(states, leader)).iter() {
+        builder.add_disk_wait(member, period.clone());
+    }
+    // A member sends nothing while it syncs its log, unless it writes asynchronously.
+    let sends = recording.sent(&|packet, _| packet.from == leader);
+    let is_blocked = |moment: &usize| {
+        let end = recording.moments[*moment].syncs_until[leader];
+        sends
+            .iter()
+            .all(|sent| sent.at.0 <= *moment || recording.time(sent.at) >= end)
+    };
+    let waits = period.filter(|moment| recording.moments[*moment].disk_wait(leader).is_some());
+    if has_majority(states, leader) && builder.add_disk_wait(leader, waits.filter(is_blocked)) {
+        return (silent, true);
     }
     let mut heartbeats = recording.sent(&|packet, message| {
         packet.from == leader && matches!(message.body, Body::Heartbeat { .. })
@@ -110,50 +194,54 @@ fn add_silence(builder: &mut Builder<'_>, end: At, leader: usize) -> Vec<usize> 
     heartbeats.retain(|sent| (start..end).contains(&sent.at));
     if let Some(first) = heartbeats.first().copied() {
         heartbeats.retain(|sent| sent.at.0 == first.at.0);
-        let arrows = builder.arrows(&heartbeats);
         builder
-            .member(first.at, leader, Step::KeptSendingHeartbeats)
-            .arrows(arrows);
+            .member(
+                first.at,
+                leader,
+                Step::KeptSendingHeartbeats(MemberIndex(leader)),
+            )
+            .arrows(recording.arrows(&heartbeats));
     }
-    silent
+    (silent, false)
 }
 
 fn add_other_leader(builder: &mut Builder<'_>, end: At, old: usize) {
     let recording = builder.recording;
     let states = &recording.moments[end.0].before;
-    let is_newer_leader = |member: &usize| {
-        let state = &states[*member];
-        state.role == Some(Role::Leader)
-            && state.power == Power::Up
-            && state.term > states[old].term
-    };
-    let Some(new) = (0..states.len()).find(is_newer_leader) else {
+    let Some(new) = newer_leader(states, states[old].term) else {
         return;
     };
-    let elected = recording
-        .decisions()
-        .into_iter()
-        .find(|(_, member, _, decision)| {
-            *member == new
-                && matches!(decision, Decision::Elected { term, .. } if *term == states[new].term)
-        });
-    let (names, terms) = (
-        (recording.name(old), recording.name(new)),
-        (states[old].term.0, states[new].term.0),
-    );
-    let (at, overlap) = match elected {
-        Some((at, ..)) => (
-            (at.0, usize::MAX),
-            Some(Span(recording.time(end).since(recording.time(at)))),
-        ),
-        None => ((end.0.saturating_sub(1), usize::MAX), None),
+    let is_election = |member, decision| {
+        member == new
+            && matches!(decision, Decision::Elected { term, .. } if term == states[new].term)
     };
-    builder.other(
+    let Some((elected, ..)) = recording
+        .decisions()
+        .find(|(_, member, _, decision)| is_election(*member, *decision))
+    else {
+        return;
+    };
+    let (at, overlap) = (
+        (elected.0, usize::MAX),
+        Span(recording.time(end).since(recording.time(elected))),
+    );
+    builder.add(
         at,
         None,
-        Step::TwoLeaders(names.0.clone(), terms.0, names.1, terms.1, overlap),
+        Step::TwoLeaders(
+            MemberIndex(old),
+            states[old].term,
+            MemberIndex(new),
+            states[new].term,
+            overlap,
+        ),
     );
-    if !recording.lacks_rules {
-        builder.other(at, None, Step::OldLeaderWasHarmless(names.0, terms.1));
+    // A member that was forced into a new cluster needed no majority of the old one.
+    if !recording.lacks_rules && states[old].voters == states[new].voters {
+        builder.add(
+            at,
+            None,
+            Step::OldLeaderWasHarmless(MemberIndex(old), states[new].term),
+        );
     }
 }

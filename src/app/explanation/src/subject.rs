@@ -3,89 +3,91 @@
 use etcd::api::Rpc;
 use session::{
     Position, Session,
-    model::{ConsoleEntry, ConsoleQuery, EntryContent, EntryRequest},
-    play::narration::Event,
+    model::{ConsoleEntry, ConsoleQuery, EntryContent, EntryRequest, Event, JobKind},
 };
-use units::Micros;
+use sim::DecisionId;
+use units::MemberIndex;
 
 /// The number of console entries that [`latest_outcome`] looks at.
 const RECENT_ENTRIES: usize = 50;
 
-/// Something that can be explained. `at` is when the console reported it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// Something that can be explained.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
-    Request {
-        request: EntryRequest,
-        at: Micros,
-    },
-    /// The candidate's latest round of votes.
+    Request(EntryRequest),
+    /// The round of votes that a decision of this candidate started.
     Election {
-        candidate: String,
-        at: Micros,
+        candidate: MemberIndex,
+        round: DecisionId,
     },
-    StepDown {
-        leader: String,
-        at: Micros,
-    },
+    StepDown(DecisionId),
     /// A leader's decision not to commit an entry of an older term.
-    OldEntry {
-        leader: String,
-        at: Micros,
-    },
+    OldEntry(DecisionId),
     /// Whether a majority is running and connected.
-    Quorum {
-        at: Position,
-    },
+    Quorum(Position),
 }
 
 impl Subject {
     pub const fn rpc(&self) -> Option<Rpc> {
         match self {
-            Self::Request { request, .. } => request.rpc,
+            Self::Request(request) => request.rpc,
             _ => None,
         }
     }
 
-    fn of_event(entry: &ConsoleEntry) -> Option<Self> {
-        let (EntryContent::Event(event, _), at) = (&entry.content, entry.at.stamp.time) else {
-            return None;
-        };
-        Some(match event.as_ref() {
-            Event::Elected(member, ..)
-            | Event::NotElected(member, ..)
-            | Event::Unanswered(member, ..)
-            | Event::PreVoteLost(member, ..)
-            | Event::PreVoteUnanswered(member, ..)
-            | Event::LogBehind(_, member)
-            | Event::LogOlder(_, member, _)
-            | Event::LeaderAlive(_, member, _)
-            | Event::AlreadyVoted(_, member, ..)
-            | Event::HasLeader(_, member, ..)
-            | Event::OldTerm(_, member, _)
-            | Event::PreVoteLogBehind(_, member)
-            | Event::PreVoteLogOlder(_, member, _)
-            | Event::PreVoteLeaderAlive(_, member, _)
-            | Event::PreVoteTermTaken(_, member, _) => Self::Election {
-                candidate: member.clone(),
-                at,
+    fn of_event(session: &Session, entry: &ConsoleEntry) -> Option<Self> {
+        let decision = session.decision_of_entry(entry.id);
+        Some(match *entry.content.event()? {
+            Event::Elected(candidate, ..) => Self::Election {
+                candidate,
+                round: decision?,
             },
-            Event::QuorumLost(member, ..) | Event::Deposed(member, ..) => Self::StepDown {
-                leader: member.clone(),
-                at,
+            Event::Refused(_, candidacy, _) | Event::TooFewVotes(candidacy, ..) => Self::Election {
+                candidate: candidacy.member,
+                round: decision?,
             },
-            Event::OldEntryWaits(member, _) => Self::OldEntry {
-                leader: member.clone(),
-                at,
-            },
-            Event::MajorityLost | Event::MajorityRegained => Self::Quorum { at: entry.at },
+            Event::QuorumLost(..) | Event::Deposed(..) => Self::StepDown(decision?),
+            Event::OldEntryWaits(..) => Self::OldEntry(decision?),
+            Event::MajorityLost | Event::MajorityRegained => Self::Quorum(entry.at),
             _ => return None,
         })
     }
 }
 
 /// Returns whether [`subjects`] finds anything. It needs no replay.
-pub fn is_explainable(entry: &ConsoleEntry) -> bool {
-    !entry.is_later && (entry.has_requests || Subject::of_event(entry).is_some())
+pub const fn is_explainable(entry: &ConsoleEntry) -> bool {
+    !entry.is_later && (entry.has_requests || matches!(entry.content, EntryContent::Event(..)))
+}
+
+/// Returns the watch event that gave a client its lock, if that is in an earlier entry than the read which follows it.
+fn end_of_wait(
+    session: &Session,
+    entry: &ConsoleEntry,
+    own: &[EntryRequest],
+) -> Option<EntryRequest> {
+    let EntryContent::Output(output) = &entry.content else {
+        return None;
+    };
+    let has = |rpc| own.iter().any(|request| request.rpc == Some(rpc));
+    if !matches!(
+        output.client,
+        Some(JobKind::Lock { .. } | JobKind::Election { .. })
+    ) || !has(Rpc::Range)
+        || has(Rpc::Watch)
+        || has(Rpc::Txn)
+    {
+        return None;
+    }
+    let mut query = ConsoleQuery::latest(usize::MAX);
+    query.run = Some(output.run);
+    let earlier = session
+        .console(&query)
+        .entries
+        .into_iter()
+        .filter(|other| other.id < entry.id);
+    earlier
+        .flat_map(|other| session.requests_of_entry(other.id))
+        .rfind(|request| request.rpc == Some(Rpc::Watch))
 }
 
 /// Returns what can be explained about a console entry, oldest first.
@@ -96,15 +98,12 @@ pub fn subjects(session: &Session, entry_id: u64) -> Vec<Subject> {
     else {
         return Vec::new();
     };
-    let requests = session.requests_of_entry(entry_id);
-    let at = entry.at.stamp.time;
-    match requests.is_empty() {
-        true => Vec::from_iter(Subject::of_event(&entry)),
-        false => requests
-            .into_iter()
-            .map(|request| Subject::Request { request, at })
-            .collect(),
-    }
+    let own = session.requests_of_entry(entry_id);
+    let requests = end_of_wait(session, &entry, &own)
+        .into_iter()
+        .chain(own)
+        .map(Subject::Request);
+    requests.chain(Subject::of_event(session, &entry)).collect()
 }
 
 /// Returns the index of the subject that accounts for an entry's result. That is the last one, except that a
@@ -133,7 +132,8 @@ pub fn latest_outcome(session: &Session) -> Option<Subject> {
             .as_ref()
             .is_some_and(|did| did.exit.is_some_and(|code| code != 0)),
         EntryContent::Event(event, _) => {
-            !event.may_repeat() && !matches!(**event, Event::MajorityLost | Event::MajorityRegained)
+            !event.claim.may_repeat()
+                && !matches!(event.claim, Event::MajorityLost | Event::MajorityRegained)
         }
         _ => false,
     };
@@ -142,7 +142,7 @@ pub fn latest_outcome(session: &Session) -> Option<Subject> {
         .filter(is_outcome)
         .rfind(|entry| is_explainable(entry))?;
     let all = subjects(session, entry.id);
-    all.get(main_subject(&all)).cloned()
+    all.get(main_subject(&all)).copied()
 }
 
 /// Returns the name of a gRPC method without its service, such as `Put`.

@@ -1,67 +1,87 @@
 //! Explains a watch event: the write that made it, and the member that sent it.
 
 use etcd::api::{EventType, StreamResponse};
-use session::Session;
+use session::{FactReplay, Session, model::EntryRequest};
 use sim::facts::{Fact, Reply};
-use units::Micros;
+use units::MemberIndex;
 
 use crate::{
-    Answer, Explanation, Lane, Step,
-    builder::Builder,
+    Answer, Explanation, Quoted, Step,
+    builder::{Builder, unknown},
     call::reply_arrow,
     lock::is_queued_behind,
-    recording::{Connection, Recording},
-    sentences::quote,
-    write::{add_write, watch_responses},
+    recorder::Recorder,
+    recording::Connection,
+    write::{add_write, watch_response},
 };
 
-/// How much is replayed after the write began, and around the event's arrival.
-const STRETCH: Micros = Micros::from_secs(1);
+/// Returns the request that a step has applied as `revision`.
+fn request_of_revision(fact: &Fact, revision: u64) -> Option<u64> {
+    match fact {
+        Fact::Applied {
+            request,
+            revision: made,
+            ..
+        } if *made == Some(revision) => Some(*request),
+        _ => None,
+    }
+}
 
-/// `since` is when a member received the write, and `heard` is when the event's console entry began.
 pub(crate) fn explain(
     session: &Session,
     connection: Connection,
     revision: u64,
-    (since, heard): (Micros, Micros),
+    request: EntryRequest,
 ) -> Explanation {
-    let stretches = vec![
-        (since, since + STRETCH),
-        (heard.since(STRETCH), heard + STRETCH),
-    ];
-    let recording = Recording::of_stretches(session, stretches, &mut |_, _| {});
-    let mut builder = Builder::new(&recording);
-    let responses = watch_responses(&recording, revision);
-    let Some(&(at, member, _, reply)) = responses.iter().find(|response| response.2 == connection)
-    else {
-        return builder.finish(Answer::Unknown, None);
+    let own_response =
+        |fact| watch_response(fact, revision).filter(|response| response.1 == connection);
+    let applies = |replay: &FactReplay<'_>| {
+        replay
+            .facts
+            .iter()
+            .any(|fact| request_of_revision(fact, revision).is_some())
     };
-    let applied = recording.facts().find_map(|(applied_at, fact)| match fact {
-        Fact::Applied {
-            member: applier,
-            request,
-            revision: made,
-            ..
-        } if *made == Some(revision) && *applier == member => Some((applied_at, *request)),
-        _ => None,
-    });
-    if let Some((_, request)) = applied {
-        add_write(&mut builder, request, member);
+    let find = |replay: &FactReplay<'_>| {
+        let mut responses = replay
+            .facts
+            .iter()
+            .filter_map(|fact| watch_response(fact, revision));
+        responses
+            .any(|response| response.1 == connection)
+            .then(|| (replay.world().now(), applies(replay)))
+    };
+    let Some((sent, is_live)) = session.search_back(request.reported, &find).next() else {
+        return unknown();
+    };
+    let mut recorder = Recorder::new(session, request.since.min(sent));
+    if !is_live && request.since < sent {
+        recorder.record_until(&mut |replay, _| applies(replay) || replay.world().now() >= sent);
+        recorder.settle(sent);
+        recorder.skip_to(sent, &mut |_, _| {});
     }
-    let name = recording.name(member);
-    let arrow = reply_arrow(&recording, (at, member), connection, reply);
+    recorder.record_through(sent, &mut |_, _| {});
+    let recording = recorder.finish();
+    let mut responses = recording
+        .facts()
+        .filter_map(|(at, fact)| Some((at, own_response(fact)?)));
+    let Some((at, (member, _, reply))) = responses.find(|(at, _)| recording.time(*at) == sent)
+    else {
+        return unknown();
+    };
+    let (mut builder, who) = (Builder::new(&recording), MemberIndex(member));
+    if let Some(request) = recording
+        .facts()
+        .find_map(|(_, fact)| request_of_revision(fact, revision))
+    {
+        add_write(&mut builder, request, Some(member));
+    }
     builder
-        .other(
-            at,
-            Some(Lane::Member(member)),
-            Step::ToldWatch(name.clone(), revision),
-        )
-        .arrows([arrow]);
+        .member(at, member, Step::ToldWatch(who, revision))
+        .arrows([reply_arrow(&recording, (at, member), connection, reply)]);
     builder.add_leader_changes();
-    let is_live = applied.is_some_and(|(applied_at, _)| applied_at.0 == at.0);
     let answer = match deleted_key(reply).filter(|key| is_queued_behind(session, connection, key)) {
-        Some(key) => Answer::WaitEnded(quote(key), revision),
-        None => Answer::WatchEvent(name, revision, is_live),
+        Some(key) => Answer::WaitEnded(Quoted::new(key), revision),
+        None => Answer::WatchEvent(who, revision, is_live),
     };
     builder.finish(answer, None)
 }

@@ -1,18 +1,15 @@
 //! Follows one request through the Raft log: forwarding, the append, copies, the commit and the revision.
 
 use etcd::{api::StreamResponse, record::request_id_of};
-use raft::{Body, Decision, Entry, Role};
-use sim::{
-    Owner,
-    facts::{ClientFact, Fact, Reply},
-};
-use units::{Index, Term};
+use raft::{Body, Decision, Entry};
+use sim::facts::{ClientFact, Fact, Reply};
+use units::{Index, MemberIndex, MemberSet, Term};
 
 use crate::{
-    Lane, Step,
+    Step,
     builder::Builder,
     call::reply_arrow,
-    recording::{At, Recording, Sent, messages},
+    recording::{At, Connection, END, MessageAt, Recording, raft_decision},
 };
 
 /// The number of other clients' watches that a write shows.
@@ -21,10 +18,15 @@ const WATCHES_MAX: usize = 3;
 #[derive(Clone, Copy)]
 pub(crate) struct Commit {
     pub(crate) at: At,
-    pub(crate) leader: usize,
-    /// The number of voters that had confirmed the entry, and of all voters.
-    pub(crate) confirmed: usize,
+    pub(crate) leader: MemberIndex,
+    pub(crate) term: Term,
+    /// Whether the entry is from an earlier term than the leader's.
+    pub(crate) is_in_later_term: bool,
+    /// The voters that had confirmed the entry, and the number of all voters.
+    pub(crate) confirmed: MemberSet,
     pub(crate) voters: usize,
+    /// The later leader, and its term, that had to commit the entry again before the client's member learned of it.
+    pub(crate) repeated_by: Option<(MemberIndex, Term)>,
 }
 
 /// A request's entry, and when each member had it in its log.
@@ -38,21 +40,38 @@ struct Copies {
 impl Copies {
     fn find(recording: &Recording, request: u64) -> Option<Self> {
         let (mut first, mut changes) = (None::<(Term, Index)>, Vec::new());
+        // A member with a slow disk can drop an entry before it starts to write it.
+        let mut have_dropped = MemberSet::EMPTY;
         for (at, fact) in recording.facts() {
             let (member, entry) = match fact {
                 Fact::Logged { member, entries } => (*member, entry_of(entries, request)),
                 // A leader can send an entry before it starts to write it.
                 Fact::Sent(packet) => (
                     packet.from,
-                    messages(packet).find_map(|message| appended(message, request)),
+                    packet
+                        .messages()
+                        .find_map(|message| appended(message, request)),
                 ),
-                Fact::Dropped(dropped) if first == Some(dropped.entry) => {
-                    changes.push((at, dropped.member, false));
+                Fact::Dropped(dropped)
+                    if dropped.request == request
+                        && *first.get_or_insert(dropped.entry) == dropped.entry =>
+                {
+                    // A member that is overwritten responds in the same step, before the drop is noted.
+                    changes.push((dropped.by.map_or(at, |_| (at.0, 0)), dropped.member, false));
+                    have_dropped.insert(dropped.member);
+                    continue;
+                }
+                Fact::Delivered(packet)
+                    if packet
+                        .messages()
+                        .any(|message| appended(message, request).is_some()) =>
+                {
+                    have_dropped = have_dropped - MemberSet::of(packet.to);
                     continue;
                 }
                 _ => continue,
             };
-            if let Some(entry) = entry
+            if let Some(entry) = entry.filter(|_| !have_dropped.contains(member))
                 && *first.get_or_insert((entry.term, entry.index)) == (entry.term, entry.index)
             {
                 changes.push((at, member, true));
@@ -72,6 +91,19 @@ impl Copies {
             .iter()
             .rfind(|change| change.1 == member && change.0 <= at);
         latest.is_some_and(|change| change.2)
+    }
+
+    /// Returns the members that have the entry on disk at the end of a moment.
+    fn stored_on(&self, recording: &Recording, moment: usize) -> MemberSet {
+        let synced = recording.moments[moment].synced.iter().enumerate();
+        let stored = synced.filter(|(member, synced)| {
+            **synced >= self.index && self.has(*member, (moment, usize::MAX))
+        });
+        stored.map(|(member, _)| member).collect()
+    }
+
+    fn is_covered_by(&self, commit: &sim::facts::Commit) -> bool {
+        commit.from < self.index && self.index <= commit.to
     }
 }
 
@@ -93,21 +125,28 @@ fn appended(message: &raft::Message, request: u64) -> Option<&Entry> {
 pub(crate) fn add_write(
     builder: &mut Builder<'_>,
     request: u64,
-    server: usize,
+    server: Option<usize>,
 ) -> (Option<Commit>, Option<u64>) {
     add_forwarding(builder, request);
     let Some(copies) = Copies::find(builder.recording, request) else {
         return (None, None);
     };
-    let commit = add_commit(builder, &copies);
-    let committed_at = commit.map_or((usize::MAX, 0), |commit| commit.at);
+    let commits = add_commits(builder, request, &copies, server);
+    let commit = commits.first().map(|first| Commit {
+        repeated_by: commits
+            .iter()
+            .rfind(|later| later.term > first.term)
+            .map(|last| (last.leader, last.term)),
+        ..*first
+    });
+    let committed_at = commit.map_or(END, |commit| commit.at);
     add_appends(builder, request, &copies, committed_at);
-    add_confirmations(builder, &copies, committed_at);
+    add_confirmations(builder, &copies, &commits);
     if commit.is_none() {
         add_other_commit(builder, &copies);
     }
     add_drops(builder, request);
-    let revision = commit.and_then(|commit| add_apply(builder, request, &copies, (commit, server)));
+    let revision = add_apply(builder, request, &copies, server);
     (commit, revision)
 }
 
@@ -117,17 +156,14 @@ fn add_forwarding(builder: &mut Builder<'_>, request: u64) {
         matches!(&message.body, Body::Propose(all) if all.iter().any(|one| request_id_of(one.kind, &one.data) == request))
     });
     for sent in forwarded {
-        let leader = recording.name(sent.packet.to);
-        builder.message(sent, move |who| Step::Forwarded(who, leader.clone()));
-        let decisions = recording
-            .delivery(sent.packet.id)
-            .into_iter()
-            .flat_map(|at| recording.facts_in(at.0));
-        for (at, fact) in decisions {
-            if let Some((member, _, Decision::ProposalDropped { .. })) =
-                crate::recording::raft_decision(fact)
-            {
-                builder.member(at, member, Step::DroppedProposal);
+        builder.message(
+            sent,
+            Step::Forwarded(MemberIndex(sent.packet.from), MemberIndex(sent.packet.to)),
+        );
+        let delivery = recording.delivery(sent.packet.id);
+        for (at, fact) in delivery.into_iter().flat_map(|at| recording.facts_in(at.0)) {
+            if let Some((member, _, Decision::ProposalDropped { .. })) = raft_decision(fact) {
+                builder.member(at, member, Step::DroppedProposal(MemberIndex(member)));
             }
         }
     }
@@ -135,143 +171,215 @@ fn add_forwarding(builder: &mut Builder<'_>, request: u64) {
 
 fn add_appends(builder: &mut Builder<'_>, request: u64, copies: &Copies, committed_at: At) {
     let recording = builder.recording;
-    let (first, leader, _) = copies.changes[0];
+    let (first, leader, is_added) = copies.changes[0];
     let all = recording.sent(&|_, message| {
         appended(message, request).is_some_and(|entry| entry.index == copies.index)
     });
-    let (at_once, later): (Vec<Sent<'_>>, Vec<_>) =
+    let (at_once, later): (Vec<MessageAt<'_>>, Vec<_>) =
         all.iter().partition(|sent| sent.at.0 == first.0);
-    let (index, term, has_copies) = (copies.index.0, copies.term.0, !at_once.is_empty());
-    let arrows = builder.arrows(&at_once);
-    builder
-        .member(first, leader, move |who| {
-            Step::Appended(who, index, term, has_copies)
+    // A recording can begin after the append, and a leader that waits for its disk can step down before it writes.
+    let state = recording.moments[first.0].before.get(leader);
+    if is_added
+        && state.is_some_and(|state| {
+            (state.role, state.term) == (Some(raft::Role::Leader), copies.term)
         })
-        .arrows(arrows);
+    {
+        builder
+            .member(
+                first,
+                leader,
+                Step::Appended(
+                    MemberIndex(leader),
+                    copies.index,
+                    copies.term,
+                    !at_once.is_empty(),
+                ),
+            )
+            .arrows(recording.arrows(&at_once));
+    }
     // Of the copies that a leader sends again, only those that arrive change anything.
-    let mut shown: Vec<Sent<'_>> = at_once;
+    let mut shown = at_once;
     for sent in later.into_iter().filter(|sent| sent.at < committed_at) {
-        let ends = |other: &Sent<'_>| (other.packet.from, other.packet.to);
+        let ends = |other: &MessageAt<'_>| (other.packet.from, other.packet.to);
         let is_new = shown.iter().all(|other| ends(other) != ends(&sent));
         let is_needed = recording
             .delivery(sent.packet.id)
             .is_some_and(|at| !copies.has(sent.packet.to, at));
         if is_new || is_needed {
-            let to = recording.name(sent.packet.to);
-            builder.message(sent, move |who| Step::SentCopy(who, to.clone()));
+            builder.message(
+                sent,
+                Step::SentCopy(MemberIndex(sent.packet.from), MemberIndex(sent.packet.to)),
+            );
             shown.push(sent);
         }
     }
 }
 
-fn add_confirmations(builder: &mut Builder<'_>, copies: &Copies, committed_at: At) {
+fn add_confirmations(builder: &mut Builder<'_>, copies: &Copies, commits: &[Commit]) {
+    let commit_in = |term: Term| {
+        commits
+            .iter()
+            .rfind(|commit| commit.term <= term)
+            .or(commits.first())
+            .map_or(END, |commit| commit.at)
+    };
     let recording = builder.recording;
-    let mut shown = Vec::new();
+    // The member and the term of each confirmation so far, and whether it arrived.
+    let mut shown: Vec<(usize, Term, bool)> = Vec::new();
     for sent in recording.sent(
         &|_, message| matches!(message.body, Body::Appended { index } if index >= copies.index),
     ) {
-        let member = sent.packet.from;
-        let key = (
-            member,
+        let (member, term, arrival) = (
+            sent.packet.from,
             sent.message.term,
-            recording.delivery(sent.packet.id).is_some(),
+            recording.delivery(sent.packet.id),
         );
-        if copies.has(member, sent.at) && sent.message.term >= copies.term && !shown.contains(&key)
+        let earlier = shown
+            .iter()
+            .rfind(|other| (other.0, other.1) == (member, term));
+        // A second confirmation matters only if it got through where the first did not.
+        if !copies.has(member, sent.at)
+            || term < copies.term
+            || earlier.is_some_and(|other| other.2 || arrival.is_none())
         {
-            let is_synced = recording.moments[sent.at.0].synced[member] >= copies.index;
-            let leader = recording.name(sent.packet.to);
-            match recording
-                .delivery(sent.packet.id)
-                .filter(|arrival| *arrival > committed_at)
-            {
-                Some(arrival) => {
-                    let (follower, arrow) = (recording.name(member), builder.arrows(&[sent]));
-                    let step = move |who| Step::ConfirmedLate(who, follower.clone());
-                    builder
-                        .member(arrival, sent.packet.to, step)
-                        .arrows(arrow)
-                        .detail_if(true);
-                }
-                None if sent.at > committed_at => {}
-                None if is_synced && sent.message.term > copies.term => {
-                    builder.message(sent, move |who| {
-                        Step::ConfirmedToNewLeader(who, leader.clone())
-                    });
-                }
-                None => _ = builder.message(sent, move |who| Step::Confirmed(who, is_synced)),
-            }
-            shown.push(key);
+            continue;
         }
+        let (who, leader, is_repeat) = (
+            MemberSet::of(member),
+            MemberIndex(sent.packet.to),
+            earlier.is_some(),
+        );
+        shown.push((member, term, arrival.is_some()));
+        let (stored_on, committed_at) = (copies.stored_on(recording, sent.at.0), commit_in(term));
+        let step = match arrival.filter(|arrival| *arrival > committed_at) {
+            Some(arrival) => {
+                builder
+                    .member(
+                        arrival,
+                        leader.0,
+                        Step::ConfirmedLate(leader, MemberIndex(member)),
+                    )
+                    .arrows(recording.arrows(&[sent]))
+                    .detail_if(true);
+                continue;
+            }
+            None if sent.at > committed_at => continue,
+            None if is_repeat => Step::ConfirmedAgain(who),
+            None if stored_on.contains(member) && term > copies.term => {
+                Step::ConfirmedToNewLeader(who, leader)
+            }
+            None => Step::Confirmed(who, stored_on.contains(member)),
+        };
+        builder.message(sent, step).row.stored_on = stored_on;
     }
     let leader = copies.changes[0].1;
     let synced = recording.facts().find(|(at, fact)| {
         matches!(fact, Fact::Synced { member, index } if *member == leader && *index >= copies.index) && copies.has(leader, *at)
     });
-    if let Some((at, _)) = synced {
+    // A process that starts finds on its disk what the previous one has written.
+    let is_same_process = |at: At| {
+        let mut moments = recording.moments[copies.changes[0].0.0..at.0].iter();
+        !moments.any(|moment| moment.has_stopped(leader))
+    };
+    if let Some((at, _)) = synced.filter(|(at, _)| is_same_process(*at)) {
         builder
-            .member(at, leader, Step::Synced)
-            .detail_if(at > committed_at);
+            .member(at, leader, Step::Synced(MemberIndex(leader)))
+            .detail_if(at > commit_in(copies.term));
     }
 }
 
-fn add_commit(builder: &mut Builder<'_>, copies: &Copies) -> Option<Commit> {
+/// Adds the first commit, and those of later leaders that had not heard of it, until `server` applied the entry.
+fn add_commits(
+    builder: &mut Builder<'_>,
+    request: u64,
+    copies: &Copies,
+    server: Option<usize>,
+) -> Vec<Commit> {
     let recording = builder.recording;
-    let (at, leader, ..) = recording.decisions().into_iter().find(|(at, member, _, decision)| {
-        matches!(decision, Decision::Committed { from, to } if *from < copies.index && copies.index <= *to)
-            && recording.moments[at.0].before.get(*member).is_some_and(|state| state.role == Some(Role::Leader))
-            && recording.moments[at.0].before[*member].term == recording.moments[at.0].after[*member].term
-            && copies.has(*member, *at)
-    })?;
-    let moment = &recording.moments[at.0];
-    let confirmed = moment
+    let is_applied = |fact: &Fact| matches!(fact, Fact::Applied { member, request: own, .. } if *own == request && Some(*member) == server);
+    let applied = recording
+        .facts()
+        .find(|(_, fact)| is_applied(fact))
+        .map(|(at, _)| at);
+    let own = recording
+        .commits()
+        .filter(|(at, commit)| copies.is_covered_by(commit) && copies.has(commit.leader, *at));
+    let needed = own
+        .enumerate()
+        .filter(|(number, (at, _))| *number == 0 || Some(*at) < applied);
+    needed
+        .map(|(_, (at, commit))| add_commit(builder, copies, at, commit))
+        .collect()
+}
+
+fn add_commit(
+    builder: &mut Builder<'_>,
+    copies: &Copies,
+    at: At,
+    commit: &sim::facts::Commit,
+) -> Commit {
+    let recording = builder.recording;
+    let confirmed = commit
         .confirmed
         .iter()
-        .filter(|index| **index >= copies.index)
-        .count();
-    let (voters, own_term) = (moment.confirmed.len(), moment.before[leader].term);
-    let (index, is_older) = (copies.index.0, own_term > copies.term);
-    let has_own = moment.commit_term == own_term;
-    let elected = recording.decisions().into_iter().find(|found| {
-        is_older
-            && matches!(found.3, Decision::Elected { term, .. } if term == own_term)
-            && found.1 == leader
+        .filter(|(_, index)| *index >= copies.index);
+    let (confirmed, voters) = (
+        confirmed.map(|(voter, _)| *voter).collect(),
+        commit.confirmed.len(),
+    );
+    let (leader, is_in_later_term) = (MemberIndex(commit.leader), commit.term > copies.term);
+    let elected = recording.decisions().find(|(_, member, _, decision)| {
+        is_in_later_term
+            && *member == commit.leader
+            && matches!(decision, Decision::Elected { term, .. } if *term == commit.term)
     });
     if let Some(((moment, _), ..)) = elected {
-        let mut copies = recording.sent(&|packet, message| {
-            packet.from == leader && matches!(message.body, Body::Append { .. })
+        let mut appends = recording.sent(&|packet, message| {
+            packet.from == commit.leader && matches!(message.body, Body::Append { .. })
         });
-        copies.retain(|sent| sent.at.0 == moment);
-        let arrows = builder.arrows(&copies);
+        appends.retain(|sent| sent.at.0 == moment);
         builder
-            .member((moment, usize::MAX), leader, Step::AppendedOwnEntry)
-            .arrows(arrows);
+            .member(
+                (moment, usize::MAX),
+                commit.leader,
+                Step::AppendedOwnEntry(leader),
+            )
+            .arrows(recording.arrows(&appends));
     }
-    builder.member(at, leader, move |who| match is_older {
-        true if has_own => Step::CommittedWithOwn(who, index, own_term.0),
-        true => Step::CommittedOlder(who, index, own_term.0),
-        false => Step::Committed(who, index, confirmed, voters),
-    });
-    Some(Commit {
+    let step = match is_in_later_term {
+        true if commit.entry_term == commit.term => {
+            Step::CommittedWithOwn(leader, copies.index, commit.term)
+        }
+        true => Step::CommittedOlder(leader, copies.index, commit.term),
+        false => Step::Committed(leader, copies.index, confirmed, voters),
+    };
+    builder.member(at, commit.leader, step);
+    Commit {
         at,
         leader,
+        term: commit.term,
+        is_in_later_term,
         confirmed,
         voters,
-    })
+        repeated_by: None,
+    }
 }
 
 /// Adds how a later leader committed another entry at the request's index.
 fn add_other_commit(builder: &mut Builder<'_>, copies: &Copies) {
     let recording = builder.recording;
-    let found = recording.decisions().into_iter().find(|(at, member, _, decision)| {
-        matches!(decision, Decision::Committed { from, to } if *from < copies.index && copies.index <= *to)
-            && recording.moments[at.0].commit_term > copies.term
-            && recording.moments[at.0].after[*member].role == Some(Role::Leader)
+    let found = recording.commits().find(|(at, commit)| {
+        copies.is_covered_by(commit)
+            && commit.entry_term > copies.term
             && *at > copies.changes[0].0
-            && !copies.has(*member, *at)
+            && !copies.has(commit.leader, *at)
     });
-    if let Some((at, leader, ..)) = found.filter(|_| !recording.has_gaps) {
-        let index = copies.index.0;
-        builder.member(at, leader, move |who| Step::CommittedAnother(who, index));
+    if let Some((at, commit)) = found.filter(|_| !recording.has_gaps) {
+        builder.member(
+            at,
+            commit.leader,
+            Step::CommittedAnother(MemberIndex(commit.leader), copies.index),
+        );
     }
 }
 
@@ -281,33 +389,34 @@ fn add_drops(builder: &mut Builder<'_>, request: u64) {
         let Fact::Dropped(dropped) = fact else {
             continue;
         };
-        match dropped.by.filter(|_| dropped.request == request) {
+        match dropped.by {
+            _ if dropped.request != request => {}
             Some(by) => {
-                let (leader, index) = (recording.name(by.leader), by.from.0);
-                let cause = recording.facts_in(at.0).find_map(|(_, fact)| match fact {
-                    Fact::Packet(id, _) => recording.packet(*id),
-                    _ => None,
+                let mut appends = recording.read(&|_, message| {
+                    matches!(message.body, Body::Append { .. } | Body::Snapshot(_))
                 });
-                let arrow = cause.and_then(|(_, packet)| {
-                    let message = messages(packet).find(|message| {
-                        matches!(message.body, Body::Append { .. } | Body::Snapshot(_))
-                    })?;
-                    Some(recording.arrow(packet, message.name()))
-                });
+                appends.retain(|read| read.at.0 == at.0);
+                let step = Step::Overwritten(
+                    MemberSet::of(dropped.member),
+                    MemberIndex(by.leader),
+                    by.from,
+                    by.term,
+                );
                 builder
-                    .member(at, dropped.member, move |who| {
-                        Step::Overwritten(who, leader.clone(), index, by.term.0)
-                    })
-                    .arrows(arrow);
+                    .member(at, dropped.member, step)
+                    .arrows(recording.arrows(&appends));
             }
-            None if dropped.request == request => {
-                builder.other(
+            None => {
+                let was_synced = recording.moments[at.0.saturating_sub(1)]
+                    .synced
+                    .get(dropped.member)
+                    >= Some(&dropped.entry.1);
+                builder.add(
                     (at.0, usize::MAX),
                     None,
-                    Step::LostFromLog(recording.name(dropped.member)),
+                    Step::LostFromLog(MemberIndex(dropped.member), dropped.entry.1, !was_synced),
                 );
             }
-            None => {}
         }
     }
 }
@@ -317,7 +426,7 @@ fn add_apply(
     builder: &mut Builder<'_>,
     request: u64,
     copies: &Copies,
-    (commit, server): (Commit, usize),
+    server: Option<usize>,
 ) -> Option<u64> {
     let recording = builder.recording;
     let applied = recording.facts().filter_map(|(at, fact)| match fact {
@@ -332,66 +441,61 @@ fn add_apply(
     let applied: Vec<_> = applied.collect();
     let (at, member, revision) = *applied
         .iter()
-        .find(|found| found.1 == server)
+        .find(|found| Some(found.1) == server)
         .or(applied.first())?;
-    let announcement = recording.decisions().into_iter().find_map(|(at, decider, packet, decision)| {
+    let announcement = recording.decisions().find_map(|(_, decider, packet, decision)| {
         let is_own = matches!(decision, Decision::Committed { from, to } if from < copies.index && copies.index <= to);
-        recording.packet(packet.filter(|_| is_own && decider == member && at > commit.at)?)
+        packet.filter(|_| is_own && decider == member)
     });
-    if let Some((at, packet)) = announcement
-        && let Some(message) = messages(packet).find(|message| {
-            matches!(message.body, Body::Append { commit, .. } | Body::Heartbeat { commit, .. } if commit >= copies.index)
-        })
-    {
-        let to = recording.name(member);
-        builder.message(Sent { at, packet, message }, move |who| Step::AnnouncedCommit(who, to.clone()));
+    let announcements = recording.sent(&|packet, message| {
+        Some(packet.id) == announcement
+            && matches!(message.body, Body::Append { commit, .. } | Body::Heartbeat { commit, .. } if commit >= copies.index)
+    });
+    for sent in announcements {
+        builder.message(
+            sent,
+            Step::AnnouncedCommit(MemberIndex(sent.packet.from), MemberIndex(member)),
+        );
     }
+    let who = MemberIndex(member);
     // A member reports that it has applied an entry after it has told its watches.
-    builder.member((at.0, 0), member, move |who| match revision {
-        Some(revision) => Step::MadeRevision(who, revision),
-        None => Step::Applied(who),
-    });
+    builder.member(
+        (at.0, 0),
+        member,
+        revision.map_or(Step::Applied(who), |revision| {
+            Step::MadeRevision(who, revision)
+        }),
+    );
     revision
 }
 
-/// Returns the member, the client and its stream of each watch response with an event of `revision`.
-pub(crate) fn watch_responses(
-    recording: &Recording,
-    revision: u64,
-) -> Vec<(At, usize, (Owner, u32), &Reply)> {
-    let found = recording.facts().filter_map(|(at, fact)| {
-        let Fact::Client {
-            owner,
-            number,
-            member,
-            what: ClientFact::Replied(reply),
-        } = fact
-        else {
-            return None;
-        };
-        let Reply::Stream(StreamResponse::Watch(watch)) = reply.as_ref() else {
-            return None;
-        };
-        let mut pairs = watch.events.iter().filter_map(|event| event.kv.as_ref());
-        let has_revision = pairs.any(|pair| pair.mod_revision.unsigned_abs() == revision);
-        has_revision.then_some((at, (*member)?, (*owner, *number), reply.as_ref()))
-    });
-    found.collect()
+/// Returns the member, the stream and the reply, if the fact is a watch response with an event of `revision`.
+pub(crate) fn watch_response(fact: &Fact, revision: u64) -> Option<(usize, Connection, &Reply)> {
+    let Fact::Client {
+        owner,
+        number,
+        member,
+        what: ClientFact::Replied(reply),
+    } = fact
+    else {
+        return None;
+    };
+    let Reply::Stream(StreamResponse::Watch(watch)) = reply.as_ref() else {
+        return None;
+    };
+    let mut pairs = watch.events.iter().filter_map(|event| event.kv.as_ref());
+    let has_revision = pairs.any(|pair| pair.mod_revision.unsigned_abs() == revision);
+    has_revision.then_some(((*member)?, (*owner, *number), reply.as_ref()))
 }
 
 pub(crate) fn add_watches(builder: &mut Builder<'_>, revision: u64) {
     let recording = builder.recording;
-    for (at, member, connection, reply) in watch_responses(recording, revision)
-        .into_iter()
-        .take(WATCHES_MAX)
-    {
-        let arrow = reply_arrow(recording, (at, member), connection, reply);
+    let responses = recording
+        .facts()
+        .filter_map(|(at, fact)| Some((at, watch_response(fact, revision)?)));
+    for (at, (member, connection, reply)) in responses.take(WATCHES_MAX) {
         builder
-            .other(
-                at,
-                Some(Lane::Member(member)),
-                Step::ToldWatch(recording.name(member), revision),
-            )
-            .arrows([arrow]);
+            .member(at, member, Step::ToldWatch(MemberIndex(member), revision))
+            .arrows([reply_arrow(recording, (at, member), connection, reply)]);
     }
 }

@@ -9,7 +9,7 @@ use std::{collections::VecDeque, sync::Arc};
 
 use crate::{
     Report, Stamp,
-    event_log::{Delivery, Observation, Observer, Source},
+    event_log::{Delivery, FaultEffect, Observation, Observer, Source},
     inputs::external::{ExternalClient, ExternalJob},
     kubelet::Kubelet,
     model::{EntryRequest, ParsedCommand},
@@ -111,7 +111,7 @@ pub(super) enum TimelineEvent {
     /// A command line started a program.
     Command(Arc<CommandRecord>),
     /// A fault was injected or repaired, by the input with this index if any.
-    Fault(FaultEvent, Option<usize>),
+    Fault(FaultEvent, FaultEffect, Option<usize>),
     /// The command with this run ID sent a request, or received a response to it.
     Request(u64, EntryRequest),
     /// The command with this run ID was given the ID of a new lease or member.
@@ -367,8 +367,8 @@ impl Scene {
     }
 
     /// Records for the timeline that a fault was injected or repaired.
-    pub(super) fn add_fault_to_timeline(&mut self, fault: FaultEvent) {
-        self.observe_fault(fault);
+    pub(super) fn add_fault_to_timeline(&mut self, fault: FaultEvent, effect: FaultEffect) {
+        self.observe_fault(fault, effect);
         self.forget_stale_read();
     }
 

@@ -1,18 +1,21 @@
 //! Compares the consoles of the original and of a replay.
 
-use explanation::{Span, Subject};
-use session::{Input, Rebase, Session, SkippedInput, play::narration::Event};
-use units::{Map, Micros};
+use explanation::{Span, subjects};
+use session::{
+    Input, Rebase, Session, SkippedInput,
+    model::{Event, FaultEffect},
+};
+use units::{Map, MemberIndex, Micros, Names};
 
 use crate::{
-    Change, Effect, Item, KeyTable, Note, Outcome, Task as _, Timings, Title,
+    Change, Command, Effect, Item, KeyTable, Note, Outcome, Task as _, Timings, Title,
     effects::main_effects,
-    items::{Key, Keyed, Kinds, read_items},
+    items::{Key, Keyed, read_items},
     keys::compare_keys,
 };
 
 /// A smaller difference in time can be due to the lessor's polling or to message delays.
-const TIME_DIFFERENCE_MIN: Micros = Micros::from_secs(1);
+pub(crate) const TIME_DIFFERENCE_MIN: Micros = Micros::from_secs(1);
 
 /// The most lines of one output that are shown, and the number of equal ones before the first difference.
 const LINES_MAX: usize = 9;
@@ -24,25 +27,39 @@ const CHECK_REPLAYS_MAX: u64 = 30;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Comparison {
-    /// The one or two main effects.
+    /// The one or two main effects, the more serious first.
     pub effects: Vec<Effect>,
     pub rows: Vec<Row>,
     /// `None` if the stores have the same history.
     pub keys: Option<KeyTable>,
+    /// The replay's names, with which the effects and notes are drawn.
+    pub names: Names,
 }
 
 impl Comparison {
-    /// Returns the replay's entry of the first command that has begun to fail.
-    pub fn first_new_failure(&self) -> Option<u64> {
-        self.rows.iter().find_map(|row| match row {
-            Row::Changed(difference) => {
-                let (old, new) = difference.old.as_ref().zip(difference.new.as_ref())?;
-                new.explainable
-                    .filter(|_| matches!((old.exit, new.exit), (Some(0), Some(1..))))
-            }
-            Row::Unchanged(_) => None,
-        })
+    pub fn differences(&self) -> impl Iterator<Item = &Difference> {
+        differences_in(&self.rows)
     }
+
+    /// Returns the command that the heading says has begun to fail, and the replay's entry that explains why.
+    pub fn failure(&self) -> Option<(&Command, u64)> {
+        let command = self.effects.iter().find_map(|effect| match effect {
+            Effect::Fails(command) | Effect::Ends(command, true) => Some(command),
+            _ => None,
+        })?;
+        let mut replayed = self
+            .differences()
+            .filter_map(|difference| difference.new.as_ref());
+        let item = replayed.find(|item| item.command.as_ref() == Some(command))?;
+        Some((command, item.explainable?))
+    }
+}
+
+pub(crate) fn differences_in(rows: &[Row]) -> impl Iterator<Item = &Difference> {
+    rows.iter().filter_map(|row| match row {
+        Row::Changed(difference) => Some(difference.as_ref()),
+        Row::Unchanged(_) => None,
+    })
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -86,6 +103,15 @@ fn shorten(mut item: Item, first_different: usize) -> Item {
 }
 
 impl Difference {
+    /// Returns how much later, or earlier, it happens.
+    pub const fn moved(&self) -> Option<(Span, bool)> {
+        match self.note {
+            Some(Note::Moved(span, is_later)) => Some((span, is_later)),
+            Some(Note::OtherLetter(.., moved)) => moved,
+            _ => None,
+        }
+    }
+
     fn of_one(old: Option<Item>, new: Option<Item>, note: Option<Note>) -> Self {
         let (old, new) = (
             old.map(|item| shorten(item, 0)),
@@ -114,7 +140,9 @@ impl Comparer<'_> {
     }
 
     fn add_removed(&mut self, old: Keyed) {
-        let is_input = matches!(old.key, Some(Key::Run(_) | Key::Fault(_)));
+        let is_never_granted =
+            matches!(old.key, Some(Key::Expiry(id)) if self.rebase.pairing().is_never_created(id));
+        let is_input = matches!(old.key, Some(Key::Source(_)));
         let skipped = self
             .rebase
             .skipped()
@@ -123,15 +151,17 @@ impl Comparer<'_> {
         let note = skipped
             .map(|skipped| Note::Skipped(skipped.reason.clone()))
             .or(self.is_edited(old.input).then_some(Note::Edited));
-        self.push(Difference::of_one(
-            Some(old.item),
-            None,
-            note.filter(|_| is_input),
-        ));
+        let note = note
+            .filter(|_| is_input)
+            .or(old.item.cause.clone().map(Note::CausedBy))
+            .or(is_never_granted.then_some(Note::NeverGranted));
+        self.push(Difference::of_one(Some(old.item), None, note));
     }
 
     fn add_new(&mut self, new: Keyed) {
-        let note = (new.key.is_none() && new.item.event().is_none()).then_some(Note::Edited);
+        let note = (new.key.is_none() && new.item.event().is_none())
+            .then_some(Note::Edited)
+            .or(new.item.cause.clone().map(Note::CausedBy));
         self.push(Difference::of_one(None, Some(new.item), note));
     }
 
@@ -151,20 +181,20 @@ impl Comparer<'_> {
     }
 
     /// Whether the original's winner also wins the replay's election, with some other timings.
-    fn can_win(&mut self, member: &str, (winner, at): (&str, Micros)) -> bool {
+    fn can_win(&mut self, member: MemberIndex, election: &Item) -> bool {
         self.checked_elections += 1;
-        let subject = Subject::Election {
-            candidate: winner.to_owned(),
-            at,
-        };
         if matches!(self.change, Change::Timings(_))
             || self.checked_elections > CHECKED_ELECTIONS_MAX
         {
             return matches!(self.change, Change::Timings(_));
         }
-        let (Ok(mut timings), wanted) = (
-            Timings::new(self.rebase.session(), &subject),
-            Outcome::Winner(member.to_owned()),
+        let session = self.rebase.session();
+        let subject = election
+            .entry
+            .and_then(|entry| subjects(session, entry).pop());
+        let (Some(Ok(mut timings)), wanted) = (
+            subject.map(|subject| Timings::new(session, &subject)),
+            Outcome::Winner(member),
         ) else {
             return false;
         };
@@ -177,50 +207,72 @@ impl Comparer<'_> {
 
     /// Returns whether two paired events or faults differ, and what to say about that.
     fn compare_sentences(&mut self, old: &Keyed, new: &Keyed) -> (bool, Option<Note>) {
+        let moved = self.moved(new, (old.item.time, new.item.time));
+        let original_key = |key: &[u8]| {
+            self.rebase
+                .pairing()
+                .with_original_ids(&String::from_utf8_lossy(key))
+        };
         match (old.item.event(), new.item.event()) {
             (Some(Event::Elected(old_winner, ..)), Some(Event::Elected(winner, ..))) => {
-                let is_chance =
-                    old_winner != winner && self.can_win(old_winner, (winner, new.item.time));
-                let moved = self
-                    .moved(new, (old.item.time, new.item.time))
-                    .filter(|_| old.key != new.key);
+                let is_chance = old_winner != winner && self.can_win(*old_winner, &new.item);
                 (
                     old_winner != winner,
-                    moved.or(is_chance.then_some(Note::Chance)),
+                    is_chance.then_some(Note::Chance).or(moved),
                 )
             }
-            (Some(Event::LeaseExpired(_, old_keys)), Some(Event::LeaseExpired(_, keys))) => (
-                *old_keys != self.rebase.pairing().with_original_ids(keys),
-                self.moved(new, (old.item.time, new.item.time)),
-            ),
-            (Some(Event::EmptyLeaseExpired(_)), Some(Event::EmptyLeaseExpired(_))) => {
-                (false, self.moved(new, (old.item.time, new.item.time)))
+            (
+                Some(Event::LeaseExpired(old_lease, old_keys)),
+                Some(Event::LeaseExpired(lease, keys)),
+            ) => {
+                let old_keys = old_keys.0.iter().map(|key| String::from_utf8_lossy(key));
+                let has_other_keys = !old_keys.eq(keys.0.iter().map(|key| original_key(key)));
+                // Each branch names its leases in the order of their grants.
+                let (old_letter, letter) = (
+                    self.original.lease_letter(*old_lease),
+                    self.rebase.session().lease_letter(*lease),
+                );
+                let note = match moved {
+                    _ if old_letter == letter => moved,
+                    Some(Note::Moved(span, is_later)) => Some(Note::OtherLetter(
+                        old_letter,
+                        letter,
+                        Some((span, is_later)),
+                    )),
+                    _ => has_other_keys.then_some(Note::OtherLetter(old_letter, letter, None)),
+                };
+                (has_other_keys, note)
             }
-            (Some(old), Some(new)) => (
-                std::mem::discriminant(old) != std::mem::discriminant(new),
-                None,
-            ),
-            _ => {
-                let is_different = old.item.title != new.item.title;
+            (Some(Event::QuorumLost(old, ..)), Some(Event::QuorumLost(new, ..)))
+            | (Some(Event::Deposed(old, ..)), Some(Event::Deposed(new, ..))) => (old != new, None),
+            (Some(old), Some(new)) => {
+                let write = |event: &Event| event.write().map(|write| write.kind.clone());
                 (
-                    is_different,
-                    (is_different && self.is_edited(old.input)).then_some(Note::Edited),
+                    std::mem::discriminant(old) != std::mem::discriminant(new)
+                        || write(old) != write(new),
+                    None,
                 )
             }
+            _ if old.item.title != new.item.title => {
+                (true, self.is_edited(old.input).then_some(Note::Edited))
+            }
+            _ => (false, compare_faults(&old.item, &new.item)),
         }
     }
 
     fn add_pair(&mut self, old: Keyed, new: Keyed) {
         let pairing = self.rebase.pairing();
         let (has_other_title, note) = match (&old.item.title, &new.item.title) {
-            (Title::Command(old_text), Title::Command(text)) => {
-                let is_edited = self.is_edited(old.input) && old_text != text;
+            (Title::Command(old_text), Title::Command(text))
+                if self.is_edited(old.input) && old_text != text =>
+            {
+                (true, Some(Note::Edited))
+            }
+            (Title::Command(_), Title::Command(_)) => {
                 let times = old.item.acquired_at.zip(new.item.acquired_at);
                 (
-                    is_edited,
-                    is_edited
-                        .then_some(Note::Edited)
-                        .or_else(|| self.moved(&new, times?)),
+                    false,
+                    compare_faults(&old.item, &new.item).or_else(|| self.moved(&new, times?)),
                 )
             }
             _ => self.compare_sentences(&old, &new),
@@ -274,38 +326,35 @@ impl Comparer<'_> {
     }
 }
 
-/// Pairs events that followed different faults, such as one election after a crash that the change has moved.
-fn pair_remaining_events(old: &mut [Option<Keyed>], pairs: &mut [(Option<Keyed>, Keyed)]) {
-    let kind = |keyed: &Keyed| match keyed.key {
-        Some(Key::Event(kind, ..)) => Some(kind),
-        _ => None,
+/// Says how the faults that a command or a click injects have changed in what they do.
+fn compare_faults(old: &Item, new: &Item) -> Option<Note> {
+    let mut pairs = old.faults.iter().zip(&new.faults);
+    // What a repair brings back has events of its own.
+    let direct = |effect: &FaultEffect| FaultEffect {
+        restores: None,
+        ..*effect
     };
-    // For each kind, the index before which none is left.
-    let mut starts = Map::<usize, usize>::new();
-    for (counterpart, new) in pairs.iter_mut().filter(|(old, _)| old.is_none()) {
-        let Some(wanted) = kind(new) else {
-            continue;
-        };
-        let start = starts.get(&wanted).copied().unwrap_or(0);
-        let index = start
-            + old[start..]
-                .iter()
-                .take_while(|old| old.as_ref().and_then(kind) != Some(wanted))
-                .count();
-        starts.insert(wanted, index);
-        *counterpart = old.get_mut(index).and_then(Option::take);
-    }
+    let Some(((old_fault, old), (fault, new))) =
+        pairs.find(|(old, new)| old.0 != new.0 || direct(&old.1) != direct(&new.1))
+    else {
+        return (old.faults.len() != new.faults.len()).then_some(Note::OtherFaults);
+    };
+    Some(
+        match (new.stopped - old.stopped, old.stopped - new.stopped) {
+            _ if old.is_needless != new.is_needless => Note::Repairs(old.is_needless),
+            _ if old_fault != fault => Note::OtherFaults,
+            (hit, _) if !hit.is_empty() => Note::NowStops(hit),
+            (_, spared) if !spared.is_empty() => Note::NoLongerStops(spared),
+            _ if old.stops_leader != new.stops_leader => Note::HitsLeader(new.stops_leader),
+            _ => Note::UnseatsLeader(new.causes_election),
+        },
+    )
 }
 
 pub(crate) fn compare(original: &Session, rebase: &Rebase, change: &Change) -> Comparison {
-    let (pairing, mut kinds) = (rebase.pairing(), Kinds::default());
-    let old = read_items(original, pairing.first_entry(), None, &mut kinds);
-    let new = read_items(
-        rebase.session(),
-        pairing.first_entry(),
-        Some(pairing),
-        &mut kinds,
-    );
+    let pairing = rebase.pairing();
+    let old = read_items(original, pairing.first_entry(), None);
+    let new = read_items(rebase.session(), pairing.first_entry(), Some(pairing));
     let indexes: Map<Key, usize> = old
         .iter()
         .enumerate()
@@ -320,11 +369,10 @@ pub(crate) fn compare(original: &Session, rebase: &Rebase, change: &Change) -> C
         unlisted.remove(&input);
     }
     let mut old: Vec<Option<Keyed>> = old.into_iter().map(Some).collect();
-    let mut pairs: Vec<(Option<Keyed>, Keyed)> = new
+    let pairs: Vec<(Option<Keyed>, Keyed)> = new
         .into_iter()
         .map(|new| (new.key.and_then(|key| old[*indexes.get(&key)?].take()), new))
         .collect();
-    pair_remaining_events(&mut old, &mut pairs);
     let mut removed = old.into_iter().flatten().peekable();
     let mut comparer = Comparer {
         original,
@@ -365,9 +413,27 @@ pub(crate) fn compare(original: &Session, rebase: &Rebase, change: &Change) -> C
         comparer.add_skipped(skipped);
     }
     let (key_effect, keys) = compare_keys(original, rebase);
+    let effects = main_effects(
+        (original, rebase),
+        &comparer.rows,
+        key_effect,
+        keys.is_some(),
+    );
+    let (session, mut names) = (rebase.session(), rebase.session().names());
+    let leases = effects.iter().filter_map(|effect| match effect {
+        Effect::OtherLease(_, lease, _)
+        | Effect::Expires(lease)
+        | Effect::DoesNotExpire(lease)
+        | Effect::ExpiryMoves(lease, ..) => Some(*lease),
+        _ => None,
+    });
+    names
+        .leases
+        .extend(leases.map(|lease| (lease, session.lease_letter(lease))));
     Comparison {
-        effects: main_effects(&comparer.rows, key_effect, keys.is_some()),
+        effects,
         rows: comparer.rows,
         keys,
+        names,
     }
 }

@@ -2,9 +2,10 @@
 //! the write.
 
 use explanation::{Explanation, Lane, Step, Subject};
-use raft::{Role, Rules, Tally};
+use raft::{Role, Rules};
 use session::{Rebase, RebaseError, Session, view::WriteStatus};
 use sim::{CrashStep, Power};
+use units::{MemberIndex, MemberSet, Named};
 
 use crate::{
     Change, Heard, Outcome, Replay, Survival, Task, WriteFate,
@@ -39,7 +40,7 @@ struct Attempt {
 pub struct Crashes {
     start: Rebase,
     probe: WriteProbe,
-    leader: (usize, String),
+    leader: Named<MemberIndex>,
     crashes: Vec<Crash>,
     /// The number of crashes that have been replayed.
     done: usize,
@@ -61,7 +62,7 @@ fn plan(explanation: &Explanation) -> Option<(usize, Vec<Crash>)> {
         .map(|row| row.times)
         .sum::<usize>()
         == 1;
-    let (mut crashes, mut confirmations) = (Vec::<Crash>::new(), 0_u8);
+    let mut crashes = Vec::<Crash>::new();
     for (index, row) in rows.iter().enumerate() {
         let steps = match row.step {
             Step::Asked(_) if has_one_attempt => vec![CrashStep::Sent],
@@ -71,18 +72,16 @@ fn plan(explanation: &Explanation) -> Option<(usize, Vec<Crash>)> {
             Step::SentCopy(..) => vec![CrashStep::Copied],
             Step::Synced(_) => vec![CrashStep::Synced],
             Step::Confirmed(..) => {
-                confirmations += u8::try_from(row.actors.len()).ok()?;
-                vec![CrashStep::Confirmed(confirmations)]
+                let followers = u8::try_from((row.stored_on - MemberSet::of(leader)).len()).ok()?;
+                Vec::from_iter((followers > 0).then_some(CrashStep::Confirmed(followers)))
             }
             Step::Committed(..) => vec![CrashStep::Committed],
             Step::AnnouncedCommit(..) => vec![CrashStep::Announced],
             Step::MadeRevision(..) | Step::Applied(_) => vec![CrashStep::Applied],
             Step::Replied(_) => vec![CrashStep::Replied],
-            Step::RepliedWithError(..) | Step::GaveUp(_) | Step::ConnectionBroke(_)
-                if row.at >= appended.at =>
-            {
-                break;
-            }
+            // A crash is planned for a call, and the plan ends with that.
+            Step::RepliedWithError(..) | Step::GaveUp(_) => break,
+            Step::ConnectionBroke(_) if row.at >= appended.at => break,
             _ => Vec::new(),
         };
         let is_leading = row.members.get(leader).is_some_and(|state| {
@@ -102,27 +101,13 @@ fn plan(explanation: &Explanation) -> Option<(usize, Vec<Crash>)> {
     Some((leader, crashes)).filter(|(_, crashes)| !crashes.is_empty())
 }
 
-/// Whether a write is committed, or a majority has it on disk in the entry's own term. In both cases, Raft's
-/// rules let no member win without it.
-fn is_certain(session: &Session, write: Write) -> Option<bool> {
-    let world = session.world();
-    let outcome = session.outcome_of_request(write.trail(world)?.request)?;
-    let (index, term) = outcome.entry?;
-    let has_stored = |id| {
-        let node = world.node(world.member_index(id)?)?;
-        let own_term = node
-            .server()
-            .map_or(node.disk().hard_state().term, |server| server.raft().term());
-        Some(own_term == term && node.disk().has_synced(index, term))
-    };
-    let informed = world
-        .nodes()
-        .max_by_key(|node| node.state().consistent_index())?;
-    let is_on_majority = informed.state().configuration().voters.tally(has_stored) == Tally::Won;
-    Some(
-        world.rules() == Rules::default()
-            && (is_on_majority || matches!(outcome.outcome, WriteStatus::Committed { .. })),
-    )
+/// Whether Raft's rules let no member win without a write.
+fn is_certain(session: &Session, write: Write) -> bool {
+    write.outcomes(session).any(|attempt| {
+        matches!(attempt.outcome, WriteStatus::Committed { .. })
+            && session.world().rules() == Rules::default()
+            || attempt.is_safe
+    })
 }
 
 impl Crashes {
@@ -149,16 +134,16 @@ impl Crashes {
             .max(command.unwrap_or_default());
         Ok(Self {
             start: Rebase::at(session, at)?,
-            probe: WriteProbe::new(session, write, false),
-            leader: (leader, explanation.members[leader].clone()),
+            probe: WriteProbe::new(session, write, Vec::new()),
+            leader: explanation.names.name(MemberIndex(leader)),
             crashes,
             done: 0,
             attempt: None,
         })
     }
 
-    pub fn leader(&self) -> &str {
-        &self.leader.1
+    pub const fn leader(&self) -> &Named<MemberIndex> {
+        &self.leader
     }
 
     pub fn crashes(&self) -> &[Crash] {
@@ -175,7 +160,7 @@ impl Crashes {
     pub fn replay(&self, session: &Session, index: usize) -> Option<Replay> {
         let step = self.crashes.get(index)?.step;
         let (change, probe) = (
-            Change::Crash(self.leader.1.clone(), step),
+            Change::Crash(self.leader.claim, step),
             Probe::Write(self.probe.clone()),
         );
         Some(Replay::new(session, self.rebase(step), change, Some(probe)))
@@ -209,15 +194,14 @@ impl Task for Crashes {
         let has_ended = std::mem::replace(is_planned, world.has_planned_crash()) && !*is_planned;
         if has_ended
             && world
-                .node(self.leader.0)
+                .node(self.leader.claim.0)
                 .is_some_and(|node| node.power() == Power::Down)
         {
             *was_certain = Some(
                 probe
                     .write
                     .in_replay(rebase)
-                    .and_then(|write| is_certain(session, write))
-                    .unwrap_or(false),
+                    .is_some_and(|write| is_certain(session, write)),
             );
         }
         let Some(outcome) = probe.observe(rebase, is_over) else {

@@ -1,178 +1,185 @@
-//! Chooses the main effects of a change: a different reply first, then different keys, then different times.
+//! Chooses the main effects of a change: lost data first, then a client that fails or ends, then other values, and
+//! then other times and other leaders.
 
-use explanation::quote;
-use session::{SkipReason, play::narration::Event};
+use explanation::Quoted;
+use session::{Rebase, Session, SkipReason, model::Event};
+use units::{Arrange as _, LeaseId};
 
-use crate::{Difference, Effect, Item, Note, Row, Title};
+use crate::{
+    Contrast, Difference, Effect, Item, Note, Row, comparison::differences_in, keys::state_of,
+};
 
 const EFFECTS_MAX: usize = 2;
 
-/// The number of characters of a command that a sentence quotes.
-const COMMAND_CHARS_MAX: usize = 48;
-
-/// The longest common start that is quoted whole, and how much of a longer one is kept.
-const COMMON_CHARS_MAX: usize = 28;
-const CONTEXT_CHARS: usize = 12;
-
-fn short_name(command: &str) -> String {
-    let line = command
-        .lines()
-        .next()
-        .unwrap_or_default()
-        .trim_start_matches("etcdctl ");
-    let mut name: String = line.chars().take(COMMAND_CHARS_MAX).collect();
-    name.extend(line.chars().nth(COMMAND_CHARS_MAX).map(|_| '…'));
-    quote(name.as_bytes())
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Severity {
+    LostData,
+    FailedClient,
+    OtherValue,
+    OtherTimeOrLeader,
 }
 
-/// Quotes two texts. A long common start is left out, because it would hide their difference.
-pub(crate) fn quote_difference(one: &[u8], other: &[u8]) -> (String, String) {
-    let (one, other) = (String::from_utf8_lossy(one), String::from_utf8_lossy(other));
-    let common = one
-        .chars()
-        .zip(other.chars())
-        .take_while(|(one, other)| one == other)
-        .count();
-    let skipped = if common > COMMON_CHARS_MAX {
-        common - CONTEXT_CHARS
-    } else {
-        0
-    };
-    let quoted = |text: &str| match text {
-        "" => "\"\"".to_owned(),
-        _ => quote(
-            (skipped > 0)
-                .then_some('…')
-                .into_iter()
-                .chain(text.chars().skip(skipped))
-                .collect::<String>()
-                .as_bytes(),
-        ),
-    };
-    (quoted(&one), quoted(&other))
-}
-
-/// Reports a client that gets its lock, or wins its election, at another time or not at all.
-fn queue_effect(difference: &Difference) -> Option<Effect> {
-    let (old, new) = difference.old.as_ref().zip(difference.new.as_ref())?;
-    let Title::Command(command) = &new.title else {
-        return None;
-    };
-    match (old.acquired_at, new.acquired_at, &difference.note) {
-        (.., Some(Note::Moved(span, is_later))) => {
-            Some(Effect::TurnMoves(short_name(command), *span, *is_later))
+impl Effect {
+    pub(crate) const fn severity(&self) -> Severity {
+        match self {
+            Self::KeysAreLost(..) | Self::OtherLease(.., Some((_, false))) => Severity::LostData,
+            Self::Fails(_)
+            | Self::Ends(..)
+            | Self::CannotRun(_)
+            | Self::KeepsRunning(_, false)
+            | Self::StillWaits(_) => Severity::FailedClient,
+            Self::TurnMoves(..)
+            | Self::ExpiryMoves(..)
+            | Self::ElectionMoves(..)
+            | Self::OtherWinner(..)
+            | Self::Elected(..)
+            | Self::NotElected(_) => Severity::OtherTimeOrLeader,
+            _ => Severity::OtherValue,
         }
-        (Some(_), None, _) if new.lines.is_empty() => Some(Effect::StillWaits(short_name(command))),
-        (None, Some(_), _) if old.lines.is_empty() => Some(Effect::GetsTurn(short_name(command))),
-        _ => None,
     }
 }
 
-fn reply_effect(difference: &Difference) -> Option<Effect> {
-    let (Some(old), Some(new), true) = (
-        &difference.old,
-        &difference.new,
-        difference.has_other_output,
-    ) else {
-        return None;
+/// Reports what a command now does differently.
+fn command_effect(difference: &Difference) -> Option<Effect> {
+    let (old, note) = (difference.old.as_ref()?, &difference.note);
+    let Some(new) = &difference.new else {
+        let command = old
+            .command
+            .clone()
+            .filter(|_| *note == Some(Note::Skipped(SkipReason::IdWasNotCreated)));
+        return command.map(Effect::CannotRun);
     };
-    let Title::Command(command) = &new.title else {
-        return None;
-    };
-    let (command, quoted) = (short_name(command), |line: &String| quote(line.as_bytes()));
+    let (command, quoted) = (new.command.clone()?, |line: &String| {
+        Quoted::new(line.as_bytes())
+    });
+    let turns = (old.acquired_at.is_some(), new.acquired_at.is_some());
     Some(match (old.exit, new.exit, &difference.first_lines) {
         (Some(0), Some(1..), _) => Effect::Fails(command),
-        (Some(1..), Some(0), _) => Effect::Succeeds(command),
-        (Some(_), None, _) => Effect::KeepsRunning(command),
-        (.., (Some(old), Some(new))) => {
-            let (new, old) = quote_difference(new.as_bytes(), old.as_bytes());
-            Effect::Prints(command, new, old)
+        (None, Some(code), _) if old.acquired_at.is_some() || difference.is_job || code != 0 => {
+            Effect::Ends(command, code != 0)
         }
+        (_, None | Some(0), _) if turns == (true, false) && new.lines.is_empty() => {
+            Effect::StillWaits(command)
+        }
+        _ if turns == (false, true) && old.lines.is_empty() => Effect::GetsTurn(command),
+        (Some(1..) | None, Some(0), _) => Effect::Succeeds(command),
+        (Some(code), None, _) => Effect::KeepsRunning(command, code != 0),
+        _ if let Some(Note::Moved(span, is_later)) = *note => {
+            Effect::TurnMoves(command, span, is_later)
+        }
+        (.., (Some(old), Some(new))) => Effect::Prints(
+            command,
+            Contrast {
+                new: quoted(new),
+                old: quoted(old),
+            },
+        ),
         (.., (None, Some(new))) => Effect::AlsoPrints(command, quoted(new)),
         (.., (Some(old), None)) => Effect::NoLongerPrints(command, quoted(old)),
+        (Some(_), Some(code), (None, None)) if Some(code) != old.exit => {
+            Effect::OtherExit(command, code)
+        }
         (.., (None, None)) => return None,
     })
 }
 
-fn skip_effect(difference: &Difference) -> Option<Effect> {
-    match (&difference.old.as_ref()?.title, &difference.note) {
-        (Title::Command(command), Some(Note::Skipped(SkipReason::IdWasNotCreated))) => {
-            Some(Effect::CannotRun(short_name(command)))
-        }
-        _ => None,
-    }
-}
-
-fn expired_lease(item: Option<&Item>) -> Option<String> {
-    match item?.event()? {
-        Event::LeaseExpired(letter, _) | Event::EmptyLeaseExpired(letter) => Some(letter.clone()),
-        _ => None,
-    }
-}
-
-fn expiry_effect(difference: &Difference) -> Option<Effect> {
-    match (
-        expired_lease(difference.old.as_ref()),
-        expired_lease(difference.new.as_ref()),
-        &difference.note,
-    ) {
-        (_, Some(letter), Some(Note::Moved(span, is_later))) => {
-            Some(Effect::ExpiryMoves(letter, *span, *is_later))
-        }
-        (None, Some(letter), _) => Some(Effect::Expires(letter)),
-        (Some(letter), None, _) => Some(Effect::DoesNotExpire(letter)),
-        _ => None,
-    }
-}
-
-fn election_effect(difference: &Difference) -> Option<Effect> {
-    let winner = |item: &Option<Item>| match item.as_ref()?.event()? {
-        Event::Elected(member, ..) => Some(member.clone()),
+fn expiry_effect(rebase: &Rebase, difference: &Difference) -> Option<Effect> {
+    let lease_of = |item: &Option<Item>| match item.as_ref()?.event()? {
+        Event::LeaseExpired(lease, _) => Some(*lease),
         _ => None,
     };
-    Some(match (winner(&difference.old), winner(&difference.new)) {
-        (Some(old), Some(new)) if old == new => match difference.note {
-            Some(Note::Moved(span, is_later)) => Effect::ElectionMoves(new, span, is_later),
+    match (
+        lease_of(&difference.old),
+        lease_of(&difference.new),
+        difference.moved(),
+    ) {
+        (_, Some(lease), Some((span, is_later))) => {
+            Some(Effect::ExpiryMoves(lease, span, is_later))
+        }
+        (None, Some(lease), _) => Some(Effect::Expires(lease)),
+        // The replay may have revoked the lease, or never have granted it.
+        (Some(old), None, _) => {
+            let lease = LeaseId(
+                rebase
+                    .pairing()
+                    .counterpart_of_id(old.0.cast_unsigned())?
+                    .cast_signed(),
+            );
+            state_of(rebase.session())?
+                .lessor
+                .get(lease)
+                .map(|_| Effect::DoesNotExpire(lease))
+        }
+        _ => None,
+    }
+}
+
+fn election_effect(replay: &Session, difference: &Difference) -> Option<Effect> {
+    let winner = |item: &Option<Item>| match item.as_ref()?.event()? {
+        Event::Elected(member, ..) => Some(*member),
+        _ => None,
+    };
+    Some(
+        match (
+            winner(&difference.old),
+            winner(&difference.new),
+            &difference.note,
+        ) {
+            (Some(old), Some(new), note) if old != new => {
+                Effect::OtherWinner(new, old, *note == Some(Note::Chance))
+            }
+            (Some(_), Some(new), Some(Note::Moved(span, is_later))) => {
+                Effect::ElectionMoves(new, *span, *is_later)
+            }
+            (None, Some(new), _) => Effect::Elected(new, difference.new.as_ref()?.cause.clone()),
+            (Some(_), None, _) if replay.world().leader().is_none() => Effect::NoLeader,
+            (Some(old), None, _) => Effect::NotElected(old),
             _ => return None,
         },
-        (Some(old), Some(new)) => {
-            Effect::OtherWinner(new, old, difference.note == Some(Note::Chance))
-        }
-        (None, Some(new)) => Effect::Elected(new),
-        (old, None) => Effect::NotElected(old?),
-    })
+    )
+}
+
+fn has_quorum(session: &Session) -> bool {
+    (0..session.world().nodes().len()).any(|member| session.can_serve_requests(member))
 }
 
 pub(crate) fn main_effects(
+    (original, rebase): (&Session, &Rebase),
     rows: &[Row],
     key_effect: Option<Effect>,
     has_other_history: bool,
 ) -> Vec<Effect> {
-    let differences = || {
-        rows.iter().filter_map(|row| match row {
-            Row::Changed(difference) => Some(difference.as_ref()),
-            Row::Unchanged(_) => None,
+    let most_serious = |effect_of: &dyn Fn(&Difference) -> Option<Effect>| {
+        // An election that is new matters more than one that is gone.
+        let rank = |effect: &Effect| (effect.severity(), matches!(effect, Effect::NotElected(_)));
+        differences_in(rows).filter_map(effect_of).min_by_key(rank)
+    };
+    // An edited command or a job is expected to print something else, so that matters only if nothing else does.
+    let unexpected = |difference: &Difference| {
+        let is_output = |effect: &Effect| {
+            matches!(
+                effect,
+                Effect::Prints(..) | Effect::AlsoPrints(..) | Effect::NoLongerPrints(..)
+            )
+        };
+        command_effect(difference).filter(|effect| {
+            !is_output(effect) || !difference.is_job && difference.note != Some(Note::Edited)
         })
     };
-    // An edited command is expected to print something else, so that matters only if nothing else does.
-    let is_expected = |difference: &&Difference| {
-        let exit = |item: &Option<Item>| item.as_ref().and_then(|item| item.exit);
-        difference.is_job
-            || difference.note == Some(Note::Edited)
-                && exit(&difference.old) == exit(&difference.new)
-    };
-    let ranked = [
-        differences().find_map(queue_effect),
-        differences()
-            .filter(|difference| !is_expected(difference) && queue_effect(difference).is_none())
-            .find_map(|difference| reply_effect(difference).or_else(|| skip_effect(difference))),
+    let replay = rebase.session();
+    let candidates = [
+        most_serious(&unexpected),
         key_effect,
-        differences().find_map(expiry_effect),
-        differences().find_map(election_effect),
+        most_serious(&|difference| expiry_effect(rebase, difference)),
+        (has_quorum(original) && !has_quorum(replay))
+            .then_some(Effect::LacksQuorum)
+            .or_else(|| most_serious(&|difference| election_effect(replay, difference))),
     ];
-    let mut effects: Vec<Effect> = ranked.into_iter().flatten().take(EFFECTS_MAX).collect();
+    let mut effects: Vec<Effect> = candidates.into_iter().flatten().collect();
+    effects.arrange_by_key(Effect::severity);
+    effects.truncate(EFFECTS_MAX);
     if effects.is_empty() {
-        effects.extend(differences().find_map(reply_effect));
+        effects.extend(most_serious(&command_effect));
     }
     match effects.len() {
         0 if has_other_history => effects.push(Effect::OnlyHistoryDiffers),

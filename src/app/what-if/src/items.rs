@@ -1,16 +1,21 @@
 //! Reads a branch's console as a list of commands, faults and events, each with a key by which it is paired
-//! with its counterpart. Keys come from inputs and IDs, never from text.
+//! with its counterpart. Keys come from inputs and IDs, never from text, and events share one only if they have the
+//! same cause.
 
-use std::mem::{Discriminant, discriminant};
+use std::sync::Arc;
 
 use explanation::is_explainable;
 use session::{
-    Pairing, Session,
-    model::{CommandOutput, ConsoleEntry, ConsoleQuery, EntryContent, JobKind, OutputRow},
-    play::narration::Event,
-    view::{Line, LineKind, OutputRole},
+    Pairing, Position, Session,
+    model::{
+        CommandOutput, ConsoleEntry, ConsoleQuery, EntryContent, Event, FaultEffect, JobKind,
+        OutputRow, Restored,
+    },
+    view::{FaultEvent, Line, LineKind, OutputRole},
 };
-use units::{Map, Micros, Set};
+use units::{Map, MemberIndex, MemberSet, Micros};
+
+use crate::Command;
 
 /// The number of entries before the fork that can still get output after it.
 const GROWING_ENTRIES: u64 = 32;
@@ -26,6 +31,8 @@ pub enum Title {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Item {
     pub title: Title,
+    /// The first of its console entries, on its own branch.
+    pub entry: Option<u64>,
     pub time: Micros,
     pub lines: Vec<Line>,
     /// The number of lines that are left out before and after `lines`.
@@ -36,25 +43,35 @@ pub struct Item {
     pub acquired_at: Option<Micros>,
     /// The last of its console entries that can be explained.
     pub explainable: Option<u64>,
+    /// What it has injected, in order.
+    pub(crate) faults: Vec<(Arc<FaultEvent>, FaultEffect)>,
+    /// For an event, the fault that caused it.
+    pub(crate) cause: Option<Arc<FaultEvent>>,
+    /// `None` unless it is a command that the original has.
+    pub(crate) command: Option<Command>,
 }
 
 impl Item {
     pub(crate) const fn new(title: Title, time: Micros) -> Self {
         Self {
             title,
+            entry: None,
             time,
             lines: Vec::new(),
             omitted: (0, 0),
             exit: None,
             acquired_at: None,
             explainable: None,
+            faults: Vec::new(),
+            cause: None,
+            command: None,
         }
     }
 
-    pub(crate) fn event(&self) -> Option<&Event> {
+    pub fn event(&self) -> Option<&Event> {
         match &self.title {
-            Title::Sentence(EntryContent::Event(event, _)) => Some(event),
-            _ => None,
+            Title::Sentence(content) => content.event(),
+            Title::Command(_) => None,
         }
     }
 
@@ -95,18 +112,50 @@ impl Item {
     }
 }
 
+/// A command by its run ID, or a clicked fault by its input's index, both in the original.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Source {
+    Run(u64),
+    Input(usize),
+}
+
+/// A fault by its source, and by the number of leaders that this source had unseated before the latest.
+pub(crate) type FaultKey = (Source, usize);
+
+/// What two events must share to be paired.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Origin {
+    /// The input that sent the write to which it happened.
+    Write(usize),
+    Fault(FaultKey),
+    /// Its cause is unknown, and this injected the latest fault that the original has too.
+    After(Option<Source>),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Kind {
+    Election,
+    StepDown,
+    QuorumLost,
+    QuorumRegained,
+    CommittedLate,
+    Dropped(MemberIndex),
+    Compaction,
+    /// Something that no input has injected, such as a member's exit.
+    Notice,
+}
+
 /// What an item stands for, in terms of the original.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Key {
-    Run(u64),
-    Fault(usize),
+    Source(Source),
     Expiry(u64),
-    /// The kind of an event, the input that it follows from, and how many such events precede it.
-    Event(usize, Option<usize>, usize),
+    /// The kind of an event, its origin, and how many such events precede it.
+    Event(Kind, Origin, usize),
 }
 
 pub(crate) struct Keyed {
-    /// `None` for something that a new input did.
+    /// `None` for something that a new input did or caused.
     pub(crate) key: Option<Key>,
     pub(crate) item: Item,
     /// The index of the input on the item's own branch that caused it.
@@ -117,35 +166,30 @@ pub(crate) struct Keyed {
     pub(crate) is_before_fork: bool,
 }
 
-/// Numbers the kinds of events, in the same way for both branches.
-#[derive(Default)]
-pub(crate) struct Kinds(Vec<Option<Discriminant<Event>>>);
-
-impl Kinds {
-    fn number(&mut self, event: Option<&Event>) -> usize {
-        let kind = event.map(discriminant);
-        self.0
-            .iter()
-            .position(|known| *known == kind)
-            .unwrap_or_else(|| {
-                self.0.push(kind);
-                self.0.len() - 1
-            })
-    }
+#[derive(Clone)]
+struct Cause {
+    /// `None` for a fault that the original does not have.
+    key: Option<FaultKey>,
+    fault: Arc<FaultEvent>,
+    at: Position,
+    candidates: MemberSet,
 }
 
 struct Reader<'a> {
     session: &'a Session,
     /// `None` when reading the original.
     pairing: Option<&'a Pairing>,
-    kinds: &'a mut Kinds,
     items: Vec<Keyed>,
-    /// The index in `items` of each command.
+    /// The index in `items` of each command, by its run ID, and of each input's latest command.
     commands: Map<u64, usize>,
-    command_inputs: Set<usize>,
-    /// The original input of the latest fault. A new fault has the index `usize::MAX`.
-    latest_fault: Option<usize>,
-    occurrences: Map<(usize, Option<usize>), usize>,
+    command_of_input: Map<usize, usize>,
+    latest_fault: Option<Cause>,
+    latest_shared_fault: Option<Source>,
+    /// The fault that has made an election necessary, or possible again, until that election.
+    election_cause: Option<Cause>,
+    /// The latest fault that put a leader out of action, and the members that have been elected since.
+    unseating: Option<(Cause, MemberSet)>,
+    occurrences: Map<(Kind, Origin), usize>,
 }
 
 impl Reader<'_> {
@@ -154,85 +198,191 @@ impl Reader<'_> {
             .map_or(Some(input), |pairing| pairing.original_input(input))
     }
 
-    fn event_key(&mut self, event: Option<&Event>, input: Option<usize>) -> Option<Key> {
-        if let Some(Event::LeaseExpired(letter, _) | Event::EmptyLeaseExpired(letter)) = event {
-            let id = self.session.lease_of_letter(letter)?.0.cast_unsigned();
-            return Some(Key::Expiry(
-                self.pairing
-                    .and_then(|pairing| pairing.original_id(id))
-                    .unwrap_or(id),
-            ));
-        }
-        let cause = input.map_or(self.latest_fault, |input| self.original_input(input));
-        let kind = (self.kinds.number(event), cause);
-        let earlier = self.occurrences.get(&kind).copied().unwrap_or(0);
-        self.occurrences.insert(kind, earlier + 1);
-        Some(Key::Event(kind.0, kind.1, earlier))
+    fn next_key(&mut self, kind: Kind, origin: Origin) -> Key {
+        let count = self.occurrences.get_or_insert_default((kind, origin));
+        *count += 1;
+        Key::Event(kind, origin, *count - 1)
     }
 
-    fn add(&mut self, entry: &ConsoleEntry, is_before_fork: bool) {
+    /// Returns an event's key, and the fault that caused it.
+    fn identify(
+        &mut self,
+        event: &Event,
+        at: Position,
+        input: Option<usize>,
+    ) -> (Option<Key>, Option<Arc<FaultEvent>>) {
+        let same_step = self.latest_fault.clone().filter(|fault| fault.at == at);
+        let (kind, cause) = match event {
+            Event::LeaseExpired(lease, _) => {
+                let id = lease.0.cast_unsigned();
+                // A lease that only the replay has may get the ID of another one in the original.
+                let original = self.pairing.map_or(Some(id), |pairing| {
+                    pairing
+                        .original_id(id)
+                        .or(Some(id).filter(|id| pairing.counterpart_of_id(*id) == Some(*id)))
+                });
+                return (original.map(Key::Expiry), None);
+            }
+            Event::Elected(member, ..) => {
+                if let Some((_, elected)) = &mut self.unseating {
+                    elected.insert(member.0);
+                }
+                let campaign = self
+                    .latest_fault
+                    .take_if(|fault| fault.candidates.contains(member.0));
+                (Kind::Election, self.election_cause.take().or(campaign))
+            }
+            Event::QuorumLost(member, ..) | Event::Deposed(member, ..) => {
+                let unseating = self
+                    .unseating
+                    .clone()
+                    .filter(|(_, elected)| !elected.contains(member.0));
+                (Kind::StepDown, unseating.map(|(cause, _)| cause))
+            }
+            Event::MajorityLost => (Kind::QuorumLost, same_step),
+            Event::MajorityRegained => (Kind::QuorumRegained, same_step),
+            Event::CommittedLate(_) => (Kind::CommittedLate, None),
+            Event::Discarded(member, ..)
+            | Event::LostInCrash(member, _)
+            | Event::Erased(member, _) => (Kind::Dropped(*member), None),
+            Event::AutoCompacted(_) => (Kind::Compaction, None),
+            Event::Refused(..) | Event::TooFewVotes(..) | Event::OldEntryWaits(..) => {
+                return (None, None);
+            }
+        };
+        let key = match (input, &cause) {
+            (Some(input), _) => self.original_input(input).map(Origin::Write),
+            (None, Some(cause)) => cause.key.map(Origin::Fault),
+            (None, None) => Some(Origin::After(self.latest_shared_fault)),
+        };
+        (
+            key.map(|key| self.next_key(kind, key)),
+            cause.map(|cause| cause.fault),
+        )
+    }
+
+    fn push(&mut self, key: Option<Key>, title: Title, entry: &ConsoleEntry) -> usize {
+        let first_entry = self.pairing.map(Pairing::first_entry);
+        self.items.push(Keyed {
+            key,
+            item: Item {
+                entry: Some(entry.id),
+                ..Item::new(title, entry.at.stamp.time)
+            },
+            input: self.session.input_of_entry(entry.id),
+            inputs_before: entry.at.inputs,
+            is_job: false,
+            is_before_fork: Some(entry.id) < first_entry,
+        });
+        self.items.len() - 1
+    }
+
+    fn add_output(&mut self, output: &CommandOutput, entry: &ConsoleEntry) -> usize {
+        let index = self.commands.get(&output.run).copied().unwrap_or_else(|| {
+            let run = self
+                .pairing
+                .map_or(Some(output.run), |pairing| pairing.original_run(output.run));
+            let index = self.push(
+                run.map(|run| Key::Source(Source::Run(run))),
+                Title::Command(output.command.text.clone()),
+                entry,
+            );
+            let name = output.parsed.short_name().to_owned();
+            self.items[index].item.command = run.map(|run| Command { run, name });
+            self.commands.insert(output.run, index);
+            self.command_of_input
+                .extend(self.items[index].input.map(|input| (input, index)));
+            index
+        });
+        let keyed = &mut self.items[index];
+        keyed.item.add_output(output);
+        keyed.is_job |= output
+            .client
+            .as_ref()
+            .is_some_and(|kind| !matches!(kind, JobKind::Command(_)));
+        index
+    }
+
+    /// A typed fault is represented by its command.
+    fn add_fault(&mut self, fault: &Arc<FaultEvent>, input: usize, entry: &ConsoleEntry) {
+        let index = self
+            .command_of_input
+            .get(&input)
+            .copied()
+            .unwrap_or_else(|| {
+                let key = self
+                    .original_input(input)
+                    .map(|input| Key::Source(Source::Input(input)));
+                let is_first = self
+                    .items
+                    .last()
+                    .is_none_or(|last| last.input != Some(input));
+                let key = if is_first {
+                    key
+                } else {
+                    Some(self.next_key(Kind::Notice, Origin::After(self.latest_shared_fault)))
+                };
+                self.push(key, Title::Sentence(entry.content.clone()), entry)
+            });
+        let (keyed, effect) = (
+            &mut self.items[index],
+            self.session.effect_of_entry(entry.id).unwrap_or_default(),
+        );
+        let effects = keyed
+            .item
+            .faults
+            .iter()
+            .map(|(_, earlier)| earlier)
+            .chain([&effect]);
+        let unseated = effects.filter(|effect| effect.causes_election).count();
+        let cause = Cause {
+            key: match keyed.key {
+                Some(Key::Source(source)) => Some((source, unseated.saturating_sub(1))),
+                _ => None,
+            },
+            fault: Arc::clone(fault),
+            at: entry.at,
+            candidates: effect.candidates,
+        };
+        keyed.item.faults.push((Arc::clone(fault), effect));
+        if effect.restores == Some(Restored::Leader) {
+            (self.election_cause, self.unseating) = (None, None);
+        } else if effect.causes_election || effect.restores.is_some() {
+            self.election_cause = Some(cause.clone());
+        }
+        if effect.causes_election {
+            self.unseating = Some((cause.clone(), MemberSet::EMPTY));
+        }
+        self.latest_shared_fault = cause
+            .key
+            .map(|(source, _)| source)
+            .or(self.latest_shared_fault);
+        self.latest_fault = Some(cause);
+    }
+
+    fn add(&mut self, entry: &ConsoleEntry) {
         let (input, sentence) = (self.session.input_of_entry(entry.id), || {
             Title::Sentence(entry.content.clone())
         });
-        let (key, title) = match (&entry.content, input) {
-            (EntryContent::Output(output), _) if self.commands.contains_key(&output.run) => {
-                (None, None)
+        let index = match (&entry.content, input) {
+            (EntryContent::Output(output), _) => self.add_output(output, entry),
+            (EntryContent::Fault(fault), Some(input)) => {
+                return self.add_fault(fault, input, entry);
             }
-            (EntryContent::Output(output), _) => {
-                self.commands.insert(output.run, self.items.len());
-                if let Some(input) = input {
-                    self.command_inputs.insert(input);
-                }
-                let run = self
-                    .pairing
-                    .map_or(Some(output.run), |pairing| pairing.original_run(output.run));
-                (
-                    run.map(Key::Run),
-                    Some(Title::Command(output.command.text.clone())),
-                )
+            (EntryContent::Fault(_), None) => {
+                let key = self.next_key(Kind::Notice, Origin::After(self.latest_shared_fault));
+                self.push(Some(key), sentence(), entry)
             }
-            (EntryContent::Fault(_), Some(input)) => {
-                self.latest_fault = Some(self.original_input(input).unwrap_or(usize::MAX));
-                // A typed fault is represented by its command.
-                if self.command_inputs.contains(&input) {
-                    return;
-                }
-                (self.original_input(input).map(Key::Fault), Some(sentence()))
-            }
-            (EntryContent::Event(event, _), _) if event.may_repeat() => return,
+            (EntryContent::Event(event, _), _) if event.claim.may_repeat() => return,
             (EntryContent::Event(event, _), _) => {
-                (self.event_key(Some(event), input), Some(sentence()))
+                let (key, cause) = self.identify(&event.claim, entry.at, input);
+                let index = self.push(key, sentence(), entry);
+                self.items[index].item.cause = cause;
+                index
             }
-            _ => (self.event_key(None, None), Some(sentence())),
         };
-        if let Some(title) = title {
-            let item = Item::new(title, entry.at.stamp.time);
-            self.items.push(Keyed {
-                key,
-                item,
-                input,
-                inputs_before: entry.at.inputs,
-                is_job: false,
-                is_before_fork,
-            });
-        }
-        let output = match &entry.content {
-            EntryContent::Output(output) => Some(output),
-            _ => None,
-        };
-        let index = output
-            .and_then(|output| self.commands.get(&output.run).copied())
-            .unwrap_or(self.items.len() - 1);
-        let keyed = &mut self.items[index];
-        if let Some(output) = output {
-            keyed.item.add_output(output);
-            keyed.is_job |= output
-                .client
-                .as_ref()
-                .is_some_and(|kind| !matches!(kind, JobKind::Command(_)));
-        }
         if is_explainable(entry) {
-            keyed.item.explainable = Some(entry.id);
+            self.items[index].item.explainable = Some(entry.id);
         }
     }
 }
@@ -242,22 +392,23 @@ pub(crate) fn read_items(
     session: &Session,
     first_entry: u64,
     pairing: Option<&Pairing>,
-    kinds: &mut Kinds,
 ) -> Vec<Keyed> {
     let mut query = ConsoleQuery::latest(usize::MAX);
     (query.first_id, query.is_exact) = (first_entry.saturating_sub(GROWING_ENTRIES), true);
     let mut reader = Reader {
         session,
         pairing,
-        kinds,
         items: Vec::new(),
         commands: Map::new(),
-        command_inputs: Set::new(),
+        command_of_input: Map::new(),
         latest_fault: None,
+        latest_shared_fault: None,
+        election_cause: None,
+        unseating: None,
         occurrences: Map::new(),
     };
     for entry in &session.console(&query).entries {
-        reader.add(entry, entry.id < first_entry);
+        reader.add(entry);
     }
     reader.items
 }

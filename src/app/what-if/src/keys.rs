@@ -1,285 +1,326 @@
-//! Compares the stores of the original and of a replay, on one axis of time.
+//! Compares the stores of the original and of a replay.
 
-use etcd::store::{KeyVersion, Store};
-use explanation::quote;
-use session::{Rebase, Session};
+use etcd::{
+    State,
+    api::{Request, request_op},
+    store::{KeyVersion, Store, in_range},
+};
+use explanation::{Quoted, Span};
+use session::{Pairing, Rebase, Session, view::WriteStatus};
+use sim::Trail;
 use units::{Arrange as _, LeaseId, Map, Micros};
 
-use crate::{Effect, effects::quote_difference};
+use crate::{
+    Contrast, Effect, KeyTable, comparison::TIME_DIFFERENCE_MIN, effects::Severity,
+    key_table::tabulate,
+};
 
 const KEYS_MAX: usize = 6;
 
 /// If this many keys end differently, the main effect is their number.
 const MANY_KEYS: usize = 3;
 
-/// The number of moments on the axis. The first column stands for everything before them.
-const MOMENTS_MAX: usize = 5;
-
-/// Changes that are this close in time share a column.
-const SAME_MOMENT: Micros = Micros::from_ms(300);
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct KeyTable {
-    /// The time at which each column begins. The first column has none if it shows the state before them.
-    pub columns: Vec<Option<Micros>>,
-    pub keys: Vec<KeyHistory>,
-    /// The number of other keys that differ.
-    pub omitted: usize,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct KeyHistory {
-    pub key: String,
-    pub old: Vec<Stretch>,
-    pub new: Vec<Stretch>,
-}
-
-/// The columns for which a key keeps one state.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Stretch {
-    pub columns: usize,
-    /// `None` while the key does not exist.
-    pub value: Option<String>,
-    /// The label of the key's lease.
-    pub lease: Option<String>,
-    /// Whether it begins with the key's deletion.
-    pub is_deleted: bool,
-}
-
-pub(crate) fn store_of(session: &Session) -> Option<&Store> {
-    let node = session
-        .world()
-        .nodes()
-        .max_by_key(|node| node.state().consistent_index())?;
-    Some(&node.state().store)
+/// Returns the state of the member that has applied the most.
+pub(crate) fn state_of(session: &Session) -> Option<&State> {
+    let members = session.world().nodes().filter(|node| node.is_member());
+    members
+        .map(sim::Node::state)
+        .max_by_key(|state| state.consistent_index())
 }
 
 /// A key on one branch: its last version before the fork, and those after it.
 #[derive(Default)]
-struct Versions {
-    before: Option<KeyVersion>,
-    after: Vec<KeyVersion>,
+pub(crate) struct Versions {
+    pub(crate) before: Option<KeyVersion>,
+    pub(crate) after: Vec<KeyVersion>,
 }
 
 impl Versions {
-    fn last(&self) -> Option<&KeyVersion> {
-        self.after
-            .last()
-            .or(self.before.as_ref())
+    fn all(&self) -> impl DoubleEndedIterator<Item = &KeyVersion> {
+        self.before.iter().chain(&self.after)
+    }
+
+    fn current(&self) -> Option<&KeyVersion> {
+        self.all()
+            .next_back()
             .filter(|version| !version.is_tombstone())
     }
 }
 
-/// Returns the versions of each key that changed after the fork, on the original and on the new branch.
-fn changed_keys(original: &Session, rebase: &Rebase) -> Vec<(Vec<u8>, [Versions; 2])> {
-    let (pairing, mut names) = (
-        rebase.pairing(),
+/// A key in the original and in the replay.
+pub(crate) struct KeyPair {
+    /// Its name in the original.
+    pub(crate) key: Vec<u8>,
+    pub(crate) sides: [Versions; 2],
+    /// The number of versions after the fork that both have.
+    pub(crate) common: usize,
+    /// The start of a key that ends in the ID of its lease, as that of a lock does. The replay may give that ID to
+    /// another lease, so the whole name would mislead.
+    pub(crate) prefix_before_lease_id: Option<Vec<u8>>,
+}
+
+fn is_same_value(pairing: &Pairing, old: &KeyVersion, new: &KeyVersion) -> bool {
+    old.value == new.value
+        || str::from_utf8(&new.value).is_ok_and(|text| old.value == pairing.with_original_ids(text))
+}
+
+fn is_same_lease(pairing: &Pairing, old: &KeyVersion, new: &KeyVersion) -> bool {
+    pairing.counterpart_of_id(old.lease.0.cast_unsigned()) == Some(new.lease.0.cast_unsigned())
+}
+
+fn is_same(pairing: &Pairing, old: &KeyVersion, new: &KeyVersion) -> bool {
+    old.is_tombstone() == new.is_tombstone()
+        && is_same_lease(pairing, old, new)
+        && is_same_value(pairing, old, new)
+}
+
+/// Returns the keys whose histories differ.
+fn differing_keys(stores: [&Store; 2], pairing: &Pairing) -> Vec<KeyPair> {
+    let (after, mut names) = (
+        pairing.fork_revision() + 1..=u64::MAX,
         Map::<Vec<u8>, [Option<Vec<u8>>; 2]>::new(),
     );
-    let stores = [store_of(original), store_of(rebase.session())];
-    let after = pairing.fork_revision() + 1..=u64::MAX;
     for (side, store) in stores.into_iter().enumerate() {
-        for key in store.into_iter().flat_map(|store| {
-            store
-                .keys(b"")
-                .filter(|key| !store.key_versions(key, after.clone()).is_empty())
-        }) {
+        // A restore or a lost disk changes keys without a new revision.
+        let value_in = |store: &Store, key: &[u8]| store.get(key).map(|pair| pair.value);
+        let has_changed = |key: &&bytes::Bytes| {
+            !store.key_versions(key, after.clone()).is_empty()
+                || value_in(store, key) != value_in(stores[1 - side], key)
+        };
+        for key in store.keys(b"").filter(has_changed) {
             // A lock's key contains its lease ID.
             let name = match str::from_utf8(key) {
                 Ok(text) if side == 1 => pairing.with_original_ids(text).into_bytes(),
                 _ => key.to_vec(),
             };
-            let mut own = names.get(&name).cloned().unwrap_or_default();
-            own[side] = Some(key.to_vec());
-            names.insert(name, own);
+            names.get_or_insert_default(name)[side] = Some(key.to_vec());
         }
     }
-    let versions = |side: usize, key: &[u8]| {
-        stores[side].map_or_else(Versions::default, |store| Versions {
-            before: store.key_versions(key, 0..=pairing.fork_revision()).pop(),
-            after: store.key_versions(key, after.clone()),
-        })
+    let versions = |side: usize, key: &[u8]| Versions {
+        before: stores[side]
+            .key_versions(key, 0..=pairing.fork_revision())
+            .pop(),
+        after: stores[side].key_versions(key, after.clone()),
     };
-    let both = names.iter().map(|(name, own)| {
-        (
-            name.clone(),
-            [0, 1].map(|side| match &own[side] {
-                Some(key) => versions(side, key),
-                // In the replay, this name contains the ID of another lease.
-                None if side == 1
-                    && str::from_utf8(name)
-                        .is_ok_and(|text| pairing.with_original_ids(text) != text) =>
-                {
-                    Versions::default()
-                }
-                None => versions(side, name),
-            }),
-        )
+    let pairs = names.iter().filter_map(|(name, own)| {
+        let sides = [0, 1].map(|side| match &own[side] {
+            Some(key) => versions(side, key),
+            // In the replay, this name contains the ID of another lease.
+            None if side == 1
+                && str::from_utf8(name)
+                    .is_ok_and(|text| pairing.with_original_ids(text) != text) =>
+            {
+                Versions::default()
+            }
+            None => versions(side, name),
+        });
+        let [old, new] = &sides;
+        let common = old
+            .after
+            .iter()
+            .zip(&new.after)
+            .take_while(|(old, new)| is_same(pairing, old, new))
+            .count();
+        let ends_alike = match (old.current(), new.current()) {
+            (Some(old), Some(new)) => is_same(pairing, old, new),
+            (old, new) => old.is_none() && new.is_none(),
+        };
+        let is_different = !ends_alike || common < old.after.len().max(new.after.len());
+        let prefix = sides.iter().zip(own).find_map(|(side, key)| {
+            let key = key.as_ref().unwrap_or(name);
+            let mut leased = side.all().filter(|version| version.lease != LeaseId::NONE);
+            leased
+                .find_map(|version| key.strip_suffix(format!("/{:x}", version.lease.0).as_bytes()))
+        });
+        is_different.then(|| KeyPair {
+            prefix_before_lease_id: prefix.map(<[u8]>::to_vec),
+            key: name.clone(),
+            sides,
+            common,
+        })
     });
-    both.collect()
+    pairs.collect()
 }
 
-/// Returns the start of a key that ends in the ID of a lease, as that of a lock does. The replay may give that ID to
-/// another lease, so the whole name would mislead.
-fn prefix_before_lease_id<'a>(key: &'a [u8], [old, new]: &[Versions; 2]) -> Option<&'a [u8]> {
-    let mut versions = [old, new]
-        .into_iter()
-        .flat_map(|side| side.before.iter().chain(&side.after));
-    versions.find_map(|version| {
-        key.strip_suffix(format!("/{:x}", version.lease.0).as_bytes())
-            .filter(|_| version.lease != LeaseId::NONE)
-    })
-}
-
-fn final_effect(
-    key: &[u8],
-    both: &[Versions; 2],
-    is_same_value: &dyn Fn(&KeyVersion, &KeyVersion) -> bool,
-) -> Option<Effect> {
-    if prefix_before_lease_id(key, both).is_some() {
-        return None;
-    }
-    let (key, [old, new]) = (quote(key), both);
-    match (old.last(), new.last()) {
-        (None, Some(new)) if new.lease != LeaseId::NONE => Some(Effect::LeasedKeyExists(key)),
-        (None, Some(new)) => Some(Effect::KeyExists(key, quote_difference(&new.value, b"").0)),
-        (Some(_), None) => Some(Effect::KeyIsMissing(key)),
-        (Some(old), Some(new)) if !is_same_value(old, new) => {
-            let (new, old) = quote_difference(&new.value, &old.value);
-            Some(Effect::ValueDiffers(key, new, old))
-        }
-        (Some(old), Some(new)) if (old.lease == LeaseId::NONE) != (new.lease == LeaseId::NONE) => {
-            Some(Effect::LeaseDiffers(key, new.lease != LeaseId::NONE))
-        }
-        _ => None,
+/// Returns whether a request puts or deletes `key`, if it succeeds.
+fn writes(request: &Request, key: &[u8]) -> bool {
+    match request {
+        Request::Put(put) => put.key == key,
+        Request::DeleteRange(delete) => in_range(&delete.key, &delete.range_end, key),
+        Request::Txn(txn) => txn.success.iter().any(|operation| matches!(&operation.request, Some(request_op::Request::Put(put)) if put.key == key)),
+        _ => false,
     }
 }
 
-/// Returns the first difference at the end, and the keys whose histories differ.
+/// Finds out how each key ends.
+struct Ends<'a> {
+    original: &'a Session,
+    rebase: &'a Rebase,
+    /// The replay's writes that are not applied, each with its command and whether it is safe.
+    pending: Vec<(&'a Request, String, bool)>,
+    /// The replay's puts that were acknowledged, although its newest store may not have them.
+    acknowledged: units::Set<&'a [u8]>,
+}
+
+impl<'a> Ends<'a> {
+    fn new(original: &'a Session, rebase: &'a Rebase) -> Self {
+        let replay = rebase.session();
+        let call_of = |trail: &Trail| replay.recent_call((trail.owner.0, trail.call));
+        let pending = replay
+            .world()
+            .trails()
+            .filter(|trail| trail.applied.is_none())
+            .filter_map(|trail| {
+                let write = replay.outcome_of_request(trail.request)?;
+                let is_safe = match write.outcome {
+                    WriteStatus::Committed { .. } => true,
+                    WriteStatus::Open | WriteStatus::Waits { .. } => write.is_safe,
+                    _ => return None,
+                };
+                Some((call_of(trail)?.0, write.asked, is_safe))
+            });
+        let mut acknowledged = units::Set::new();
+        for call in replay.world().trails().filter_map(call_of) {
+            if let (Request::Put(put), Some(Ok(_))) = call {
+                acknowledged.insert(&put.key[..]);
+            }
+        }
+        Self {
+            original,
+            rebase,
+            pending: pending.collect(),
+            acknowledged,
+        }
+    }
+
+    /// Returns how much later, or earlier, the replay has deleted a key that both branches have deleted.
+    fn moved_deletion(&self, [old, new]: &[Versions; 2]) -> Option<(Span, bool)> {
+        let time = |session: &Session, side: &Versions| {
+            session.time_of_revision(
+                side.after
+                    .last()
+                    .filter(|last| last.is_tombstone())?
+                    .revision
+                    .main,
+            )
+        };
+        let (old, new) = (time(self.original, old)?, time(self.rebase.session(), new)?);
+        let distance = Micros(old.0.abs_diff(new.0));
+        (distance >= TIME_DIFFERENCE_MIN).then_some((Span(distance), new > old))
+    }
+
+    fn effect_on(&self, pair: &KeyPair) -> Option<Effect> {
+        if pair.prefix_before_lease_id.is_some() {
+            return None;
+        }
+        let (key, [old, new], pairing) =
+            (Quoted::new(&pair.key), &pair.sides, self.rebase.pairing());
+        let last_put =
+            |side: &'_ Versions| side.all().rfind(|version| !version.is_tombstone()).cloned();
+        let has_lease = |version: &KeyVersion| version.lease != LeaseId::NONE;
+        let effect = match (old.current(), new.current()) {
+            (None, Some(new)) if has_lease(new) => Effect::LeasedKeyExists(key),
+            (None, Some(new)) => Effect::KeyExists(key, Quoted(new.value.clone())),
+            (Some(old), None) => {
+                let had_it = new
+                    .all()
+                    .any(|version| !version.is_tombstone() && is_same_value(pairing, old, version));
+                let has_vanished = new.all().next().is_none()
+                    && (pair.sides[0].before.is_some()
+                        || self.acknowledged.contains(&&pair.key[..]));
+                match had_it || has_vanished {
+                    true => Effect::KeysAreLost(1, key),
+                    false => Effect::KeyIsMissing(key),
+                }
+            }
+            (Some(old), Some(new)) if !is_same_value(pairing, old, new) => {
+                let (new, old) = (Quoted(new.value.clone()), Quoted(old.value.clone()));
+                Effect::ValueDiffers(key, Contrast { new, old })
+            }
+            (Some(old), Some(new)) if has_lease(old) != has_lease(new) => {
+                Effect::LeaseDiffers(key, has_lease(new))
+            }
+            _ => {
+                let (old, new) = last_put(old).zip(last_put(new))?;
+                let is_moved = has_lease(&old)
+                    && has_lease(&new)
+                    && is_same_value(pairing, &old, &new)
+                    && !is_same_lease(pairing, &old, &new);
+                return is_moved
+                    .then(|| Effect::OtherLease(key, new.lease, self.moved_deletion(&pair.sides)));
+            }
+        };
+        // The store does not have the last word while a write is under way.
+        let pending = self
+            .pending
+            .iter()
+            .filter(|(request, ..)| writes(request, &pair.key));
+        Some(
+            pending
+                .max_by_key(|(.., is_safe)| *is_safe)
+                .map_or(effect, |(_, write, is_safe)| {
+                    Effect::WriteIsPending(
+                        Quoted::new(&pair.key),
+                        Quoted::new(write.as_bytes()),
+                        *is_safe,
+                    )
+                }),
+        )
+    }
+}
+
+/// Returns the most serious difference at the end, and the keys whose histories differ.
 pub(crate) fn compare_keys(
     original: &Session,
     rebase: &Rebase,
 ) -> (Option<Effect>, Option<KeyTable>) {
-    let is_same_value = |old: &KeyVersion, new: &KeyVersion| {
-        old.value == new.value
-            || str::from_utf8(&new.value)
-                .is_ok_and(|text| old.value == rebase.pairing().with_original_ids(text))
+    let Some((old, new)) = state_of(original).zip(state_of(rebase.session())) else {
+        return (None, None);
     };
-    let is_same = |(old, new): (&KeyVersion, &KeyVersion)| {
-        let kind = |version: &KeyVersion| (version.is_tombstone(), version.lease == LeaseId::NONE);
-        kind(old) == kind(new) && is_same_value(old, new)
-    };
-    let mut keys = changed_keys(original, rebase);
-    keys.retain(|(_, [old, new])| {
-        old.after.len() != new.after.len() || !old.after.iter().zip(&new.after).all(is_same)
-    });
-    let (mut shown, others): (Vec<_>, Vec<_>) = keys
+    let (keys, ends) = (
+        differing_keys([&old.store, &new.store], rebase.pairing()),
+        Ends::new(original, rebase),
+    );
+    let mut ranked: Vec<(Option<Effect>, &KeyPair)> = keys
         .iter()
-        .partition(|(key, both)| final_effect(key, both, &is_same_value).is_some());
-    let effect = shown.first().and_then(|(key, both)| match shown.len() {
-        count @ MANY_KEYS.. => Some(Effect::KeysDiffer(count as u64, quote(key))),
-        _ => final_effect(key, both, &is_same_value),
-    });
-    shown.extend(others);
-    shown.truncate(KEYS_MAX);
-    (
-        effect,
-        (!shown.is_empty()).then(|| {
-            tabulate(
-                [original, rebase.session()],
-                &shown,
-                keys.len() - shown.len(),
-            )
-        }),
-    )
-}
-
-fn tabulate(
-    sessions: [&Session; 2],
-    keys: &[&(Vec<u8>, [Versions; 2])],
-    omitted: usize,
-) -> KeyTable {
-    // A track is one key on one branch.
-    let tracks: Vec<(&Session, &Versions)> = keys
-        .iter()
-        .flat_map(|(_, both)| sessions.into_iter().zip(both))
+        .map(|pair| (ends.effect_on(pair), pair))
         .collect();
-    let mut changes: Vec<(Micros, usize, &KeyVersion)> = Vec::new();
-    for (track, (session, versions)) in tracks.iter().enumerate() {
-        // One more than the axis can show gives the state before it.
-        let recent = &versions.after[versions.after.len().saturating_sub(MOMENTS_MAX + 1)..];
-        changes.extend(recent.iter().map(|version| {
-            (
-                session
-                    .time_of_revision(version.revision.main)
-                    .unwrap_or(session.now()),
-                track,
-                version,
-            )
-        }));
-    }
-    changes.arrange_by_key(|(time, track, version)| (*time, *track, version.revision.main));
-    let mut moments: Vec<(Micros, Vec<(usize, &KeyVersion)>)> = Vec::new();
-    for (time, track, version) in changes {
-        match moments.last_mut() {
-            Some((start, changed))
-                if time.since(*start) < SAME_MOMENT
-                    && changed.iter().all(|change| change.0 != track) =>
+    ranked.arrange_by_key(|(effect, _)| (effect.is_none(), effect.as_ref().map(Effect::severity)));
+    let ends_differently = |effect: &&Effect| !matches!(effect, Effect::OtherLease(..));
+    let count = ranked
+        .iter()
+        .filter_map(|(effect, _)| effect.as_ref())
+        .filter(ends_differently)
+        .count();
+    let effect = ranked
+        .first()
+        .and_then(|(effect, pair)| match effect.as_ref()? {
+            Effect::KeysAreLost(_, key) => {
+                let lost = ranked
+                    .iter()
+                    .filter(|(effect, _)| matches!(effect, Some(Effect::KeysAreLost(..))));
+                Some(Effect::KeysAreLost(lost.count(), key.clone()))
+            }
+            effect
+                if count >= MANY_KEYS
+                    && effect.severity() != Severity::LostData
+                    && ends_differently(&effect) =>
             {
-                changed.push((track, version));
+                Some(Effect::KeysDiffer(count, Quoted::new(&pair.key)))
             }
-            _ => moments.push((time, vec![(track, version)])),
-        }
-    }
-    let (earlier, moments) = moments.split_at(moments.len().saturating_sub(MOMENTS_MAX));
-    let first_version = |track: usize| {
-        let hidden = earlier
-            .iter()
-            .flat_map(|(_, changed)| changed)
-            .rfind(|change| change.0 == track);
-        hidden
-            .map(|change| change.1)
-            .or(tracks[track].1.before.as_ref())
-            .filter(|version| !version.is_tombstone())
-    };
-    let has_start = (0..tracks.len()).any(|track| first_version(track).is_some());
-    let stretches = |track: usize| {
-        let stretch = |version: &KeyVersion| Stretch {
-            columns: 1,
-            value: (!version.is_tombstone()).then(|| quote(&version.value)),
-            lease: (version.lease != LeaseId::NONE)
-                .then(|| tracks[track].0.lease_letter(version.lease)),
-            is_deleted: version.is_tombstone(),
-        };
-        let mut all = vec![Stretch {
-            columns: usize::from(has_start),
-            ..first_version(track).map(stretch).unwrap_or_default()
-        }];
-        for (_, changed) in moments {
-            match (
-                changed.iter().find(|change| change.0 == track),
-                all.last_mut(),
-            ) {
-                (None, Some(last)) => last.columns += 1,
-                (change, _) => all.extend(change.map(|change| stretch(change.1))),
-            }
-        }
-        all.retain(|stretch| stretch.columns > 0);
-        all
-    };
-    let history = |(index, (key, both)): (usize, &&(Vec<u8>, _))| KeyHistory {
-        key: prefix_before_lease_id(key, both)
-            .map_or_else(|| quote(key), |prefix| quote(prefix) + "/…"),
-        old: stretches(2 * index),
-        new: stretches(2 * index + 1),
-    };
-    KeyTable {
-        columns: has_start
-            .then_some(None)
-            .into_iter()
-            .chain(moments.iter().map(|(time, _)| Some(*time)))
-            .collect(),
-        keys: keys.iter().enumerate().map(history).collect(),
-        omitted,
-    }
+            effect => Some(effect.clone()),
+        });
+    let shown: Vec<&KeyPair> = ranked
+        .iter()
+        .take(KEYS_MAX)
+        .map(|(_, pair)| *pair)
+        .collect();
+    let table = (!shown.is_empty()).then(|| {
+        tabulate(
+            [original, rebase.session()],
+            &shown,
+            keys.len() - shown.len(),
+        )
+    });
+    (effect, table)
 }

@@ -6,27 +6,31 @@
 //! - [`Crashes`] kills the leader after each step of one write.
 //! - [`Timings`] repeats an election or a write with other random timings.
 //!
-//! Each is a [`Task`], which its caller runs in slices.
+//! Each is a [`Task`], which its caller runs in slices. Their sentences are typed claims, which `tests/truth`
+//! checks against the simulator's own record, together with those of the explanations and the console.
 
 mod comparison;
 mod crashes;
 mod effects;
 mod items;
+mod key_table;
 mod keys;
 mod probe;
 mod replay;
 mod sentences;
 mod suggestions;
 mod timings;
+mod values;
 
 pub use comparison::{Comparison, Difference, Row};
 pub use crashes::{Crash, CrashResult, Crashes};
 pub use items::{Item, Title};
-pub use keys::{KeyHistory, KeyTable, Stretch};
+pub use key_table::{KeyHistory, KeyTable, Stretch};
 pub use replay::Replay;
-pub use sentences::{Change, Effect, Finding, Heard, Note, Outcome, Survival, WriteFate};
+pub use sentences::{Cause, Change, Effect, Finding, Heard, Note, Outcome, Survival, WriteFate};
 pub use suggestions::{Suggestion, SuggestionLabel, suggestions};
 pub use timings::{REPLAYS, Tally, Timings};
+pub use values::{Command, Contrast};
 
 /// Work that is done in small steps. Dropping it cancels it.
 pub trait Task {

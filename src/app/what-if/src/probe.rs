@@ -1,24 +1,20 @@
 //! Watches a replay until one election or one write has an outcome.
 
 use etcd::api::{Request, Response, Rpc};
-use explanation::{Subject, joins_lock_queue, key_first_in_line, quote, subjects};
+use explanation::{Failure, Quoted, Span, Subject, joins_lock_queue, key_first_in_line, subjects};
 use raft::Role;
 use session::{
     Rebase, Session,
-    model::{ConsoleQuery, EntryContent},
-    play::narration::Event,
-    view::{RequestKey, WriteStatus},
+    model::{ConsoleQuery, EntryContent, Event},
+    view::{RequestKey, WriteOutcome, WriteStatus},
 };
 use sim::{Node, Owner, Power, Trail, World};
-use units::{Index, Micros, Term};
+use units::{Index, MemberIndex, Micros, Term};
 
 use crate::{Heard, Outcome, WriteFate};
 
 /// How many election timeouts after the original's outcome a replay still waits for its own.
 const PATIENCE_TIMEOUTS: u64 = 10;
-
-/// How often the fate of a write is looked up, and how long a race may take to end.
-const POLL_INTERVAL: Micros = Micros::from_ms(100);
 
 fn deadline_after(session: &Session, time: Micros) -> Micros {
     time + Micros(PATIENCE_TIMEOUTS * session.world().config().flags.election.0)
@@ -35,7 +31,7 @@ pub(crate) struct Write {
 
 impl Write {
     pub(crate) fn of_subject(subject: &Subject) -> Option<Self> {
-        let Subject::Request { request, .. } = subject else {
+        let Subject::Request(request) = subject else {
             return None;
         };
         let (RequestKey::Call(run, call), Some(rpc)) = (request.key, request.rpc) else {
@@ -53,6 +49,13 @@ impl Write {
         world.request_trail_of_call(Owner(self.run), self.call)
     }
 
+    /// Returns what has become of each attempt. A client repeats some calls on another member.
+    pub(crate) fn outcomes(self, session: &Session) -> impl Iterator<Item = WriteOutcome> {
+        let trails = session.world().trails();
+        let own = trails.filter(move |trail| (trail.owner.0, trail.call) == (self.run, self.call));
+        own.filter_map(|trail| session.outcome_of_request(trail.request))
+    }
+
     /// Returns the same write in a replay, once its command has started.
     pub(crate) fn in_replay(self, rebase: &Rebase) -> Option<Self> {
         Some(Self {
@@ -61,17 +64,24 @@ impl Write {
         })
     }
 
-    /// Whether another call's write was in progress at the same time.
-    pub(crate) fn is_racing(&self, world: &World) -> bool {
-        let end = |trail: &Trail| trail.applied.unwrap_or(trail.named);
-        self.trail(world).is_some_and(|own| {
-            world.trails().any(|other| {
-                other.request != own.request
-                    && other.owner != Owner::UNTRACED
-                    && other.named <= end(own)
-                    && own.named <= end(other)
-            })
-        })
+    /// Returns the writes of other calls that were in progress at the same time.
+    pub(crate) fn racers(&self, session: &Session) -> Vec<Self> {
+        let (end, world) = (
+            |trail: &Trail| trail.applied.unwrap_or(trail.named),
+            session.world(),
+        );
+        let Some(own) = self.trail(world) else {
+            return Vec::new();
+        };
+        let overlapping = world.trails().filter(|other| {
+            other.request != own.request && other.named <= end(own) && own.named <= end(other)
+        });
+        let calls = overlapping.filter_map(|other| {
+            session.latest_exchange(RequestKey::Call(other.owner.0, other.call))
+        });
+        calls
+            .filter_map(|request| Self::of_subject(&Subject::Request(request)))
+            .collect()
     }
 }
 
@@ -96,7 +106,8 @@ impl Probe {
         match self {
             Self::Election(_) => {
                 query.first_id = rebase.pairing().first_entry();
-                let is_win = |content: &EntryContent| matches!(content, EntryContent::Event(event, _) if matches!(**event, Event::Elected(..)));
+                let is_win =
+                    |content: &EntryContent| matches!(content.event(), Some(Event::Elected(..)));
                 Some((
                     session
                         .console(&query)
@@ -129,10 +140,11 @@ impl Probe {
 pub(crate) struct ElectionProbe {
     /// The term of the latest leader at the start.
     term: Term,
+    started: Micros,
     deadline: Micros,
     pub(crate) has_committed_entries: bool,
     /// The running voters that lost, each with whether its log was behind the winner's.
-    pub(crate) losers: Vec<(String, bool)>,
+    pub(crate) losers: Vec<(MemberIndex, bool)>,
 }
 
 fn leader_term(node: &Node) -> Option<Term> {
@@ -141,7 +153,7 @@ fn leader_term(node: &Node) -> Option<Term> {
 }
 
 impl ElectionProbe {
-    /// `time` is when the original's election ended.
+    /// `time` is when the original's round began.
     pub(crate) fn new(start: &Session, time: Micros) -> Self {
         Self {
             term: start
@@ -150,6 +162,7 @@ impl ElectionProbe {
                 .filter_map(leader_term)
                 .max()
                 .unwrap_or_default(),
+            started: start.now(),
             deadline: deadline_after(start, time),
             has_committed_entries: true,
             losers: Vec::new(),
@@ -157,19 +170,20 @@ impl ElectionProbe {
     }
 
     fn observe(&mut self, world: &World, is_over: bool) -> Option<Outcome> {
-        let Some(winner) = world
-            .nodes()
-            .find(|node| leader_term(node) > Some(self.term))
+        let mut nodes = world.nodes().enumerate();
+        let Some((member, winner)) = nodes.find(|(_, node)| leader_term(node) > Some(self.term))
         else {
-            return (is_over || world.now() > self.deadline).then_some(Outcome::NoWinner);
+            let waited = Span(self.deadline.since(self.started));
+            return (is_over || world.now() > self.deadline).then_some(Outcome::NoWinner(waited));
         };
         let raft = winner.server()?.raft();
         let log = raft.log();
         // The winner has just appended an entry of its own term.
         let last = Index(log.last_index().0.saturating_sub(1));
-        for node in world
+        for (loser, node) in world
             .nodes()
-            .filter(|node| node.is_member() && node.identity().id != raft.id())
+            .enumerate()
+            .filter(|(_, node)| node.is_member() && node.identity().id != raft.id())
         {
             let own = node.server().map(|server| server.raft().log());
             let committed = own
@@ -184,26 +198,25 @@ impl ElectionProbe {
                 node.power() == Power::Up && raft.configuration().is_voter(node.identity().id)
             }) {
                 let is_behind = (Some(own.last_term()), own.last_index()) < (log.term(last), last);
-                self.losers.push((node.member().name.clone(), is_behind));
+                self.losers.push((MemberIndex(loser), is_behind));
             }
         }
-        Some(Outcome::Winner(winner.member().name.clone()))
+        Some(Outcome::Winner(MemberIndex(member)))
     }
 }
 
 #[derive(Clone, Debug)]
 pub(crate) struct WriteProbe {
     pub(crate) write: Write,
-    is_race: bool,
+    racers: Vec<Write>,
     deadline: Micros,
     /// The client's result, and the key if it put one.
     heard: Option<(Heard, Option<Vec<u8>>)>,
-    next_poll: Micros,
 }
 
 fn describe_result(request: &Request, result: Result<&Response, &etcd::api::Error>) -> Heard {
     match (request, result) {
-        (_, Err(error)) => Heard::Error(quote(error.to_string().as_bytes())),
+        (_, Err(error)) => Heard::Error(Failure::Error(error.clone())),
         (Request::Txn(request), Ok(Response::Txn(response))) if joins_lock_queue(request) => {
             Heard::Queued(key_first_in_line(request, response).is_some())
         }
@@ -215,15 +228,14 @@ fn describe_result(request: &Request, result: Result<&Response, &etcd::api::Erro
 }
 
 impl WriteProbe {
-    pub(crate) fn new(session: &Session, write: Write, is_race: bool) -> Self {
+    pub(crate) fn new(session: &Session, write: Write, racers: Vec<Write>) -> Self {
         // The client may wait for several seconds before the cluster's own timeouts matter.
         let deadline = deadline_after(session, deadline_after(session, write.sent));
         Self {
             write,
-            is_race,
+            racers,
             deadline,
             heard: None,
-            next_poll: Micros::ZERO,
         }
     }
 
@@ -239,38 +251,43 @@ impl WriteProbe {
                 }
                 Some((request, Some(result))) => {
                     let key = match request {
-                        Request::Put(put) if self.is_race => Some(put.key.to_vec()),
+                        Request::Put(put) if !self.racers.is_empty() => Some(put.key.to_vec()),
                         _ => None,
                     };
-                    (self.heard, self.next_poll) = (
-                        Some((describe_result(request, result), key)),
-                        now + POLL_INTERVAL,
-                    );
+                    self.heard = Some((describe_result(request, result), key));
                 }
                 None if is_over => return Some(Outcome::NotSent),
                 _ => {}
             }
         }
-        if !is_over && (self.heard.is_none() || now < self.next_poll) {
+        let has_result = |racer: &Write| {
+            let call = racer
+                .in_replay(rebase)
+                .and_then(|racer| session.recent_call((racer.run, racer.call)));
+            call.is_some_and(|(_, result)| result.is_some())
+        };
+        if !is_over && (self.heard.is_none() || !self.racers.iter().all(has_result)) {
             return None;
         }
-        self.next_poll = now + POLL_INTERVAL;
-        let outcome = write?
-            .trail(session.world())
-            .and_then(|trail| session.outcome_of_request(trail.request));
-        let fate = match outcome.map(|outcome| outcome.outcome) {
-            Some(WriteStatus::Committed { .. }) => WriteFate::Committed,
-            Some(status) if status.is_undecided() => is_over.then_some(WriteFate::Undecided)?,
-            _ => WriteFate::Lost,
+        let attempts = Vec::from_iter(write?.outcomes(session).map(|attempt| attempt.outcome));
+        let fate = if attempts
+            .iter()
+            .any(|status| matches!(status, WriteStatus::Committed { .. }))
+        {
+            WriteFate::Committed
+        } else if attempts.iter().any(WriteStatus::is_undecided) {
+            is_over.then_some(WriteFate::Undecided)?
+        } else {
+            WriteFate::Lost
         };
         let (heard, key) = self.heard.clone().unwrap_or((Heard::Nothing, None));
         let pair = key
             .filter(|_| heard == Heard::Ok)
-            .and_then(|key| crate::keys::store_of(session)?.get(&key));
+            .and_then(|key| crate::keys::state_of(session)?.store.get(&key));
         Some(Outcome::Write(
             heard,
             fate,
-            pair.map(|pair| (quote(&pair.key), quote(&pair.value))),
+            pair.map(|pair| (Quoted(pair.key), Quoted(pair.value))),
         ))
     }
 }

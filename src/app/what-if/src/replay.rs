@@ -1,8 +1,8 @@
 //! Replays one change to the end, and compares the result with the original.
 
-use explanation::quote;
-use session::{Rebase, RebaseError, Seek, Session};
-use units::Micros;
+use explanation::Quoted;
+use session::{Pairing, Rebase, RebaseError, Seek, Session, model::ParsedCommand};
+use units::{Micros, Named};
 
 use crate::{Change, Comparison, Task, comparison::compare, probe::Probe};
 
@@ -21,21 +21,20 @@ pub struct Replay {
 }
 
 /// Returns the flag that `new` lacks, with its value, if that is the only difference.
-fn removed_words(old: &str, new: &str) -> Option<String> {
-    let (old, new): (Vec<&str>, Vec<&str>) = (
-        old.split_whitespace().collect(),
-        new.split_whitespace().collect(),
+fn removed_flag<'a>(old: &'a ParsedCommand, new: &str) -> Option<&'a str> {
+    let (text, mut flags) = (
+        old.text(),
+        old.invocations()
+            .iter()
+            .flat_map(|invocation| &invocation.flags),
     );
-    let head = old
-        .iter()
-        .zip(&new)
-        .take_while(|(old, new)| old == new)
-        .count();
-    let removed = old.get(head..)?.strip_suffix(&new[head..])?;
-    removed
-        .first()?
-        .starts_with("--")
-        .then(|| removed.join(" "))
+    let flag = flags.find(|flag| {
+        let rest = [&text[..flag.range.start], &text[flag.range.end..]];
+        rest.into_iter()
+            .flat_map(str::split_whitespace)
+            .eq(new.split_whitespace())
+    })?;
+    Some(&text[flag.range.clone()])
 }
 
 impl Replay {
@@ -64,29 +63,23 @@ impl Replay {
     /// As [`Rebase::editing`].
     pub fn of_edit(session: &Session, entry: u64, text: &str) -> Result<Self, RebaseError> {
         let rebase = Rebase::editing(session, entry, text)?;
-        let old = session.editable_text(entry).unwrap_or_default();
-        let name = |text: &str| {
-            quote(
-                text.split_whitespace()
-                    .collect::<Vec<_>>()
-                    .join(" ")
-                    .trim_start_matches("etcdctl ")
-                    .as_bytes(),
-            )
-        };
-        let change = match (text.trim(), old.as_str()) {
-            ("", "") => Change::RemovedCrash,
-            ("", old) => Change::Removed(name(old)),
-            (new, old) => match removed_words(old, new) {
-                Some(words) => Change::Removed(name(&words)),
-                None => Change::Replaced(name(new)),
-            },
+        let (old, new) = (
+            ParsedCommand::new(&session.editable_text(entry).unwrap_or_default()),
+            ParsedCommand::new(text),
+        );
+        let on_one_line =
+            |text: &str| Quoted(Vec::from_iter(text.split_whitespace()).join(" ").into());
+        let change = match (new.short_name().is_empty(), old.short_name().is_empty()) {
+            (true, true) => Change::RemovedCrash,
+            (true, false) => Change::Removed(on_one_line(old.short_name())),
+            _ if let Some(flag) = removed_flag(&old, text) => Change::Removed(on_one_line(flag)),
+            _ => Change::Replaced(on_one_line(new.short_name())),
         };
         Ok(Self::new(session, rebase, change, None))
     }
 
-    pub const fn change(&self) -> &Change {
-        &self.change
+    pub fn change(&self) -> Named<Change> {
+        self.original.names().name(self.change.clone())
     }
 
     pub fn percent(&self) -> u64 {
@@ -97,6 +90,10 @@ impl Replay {
     /// Returns the copy of the session that has the new branch.
     pub const fn session(&self) -> &Session {
         self.rebase.session()
+    }
+
+    pub const fn pairing(&self) -> &Pairing {
+        self.rebase.pairing()
     }
 
     /// Returns `None` until the replay has finished.

@@ -1,12 +1,8 @@
 //! Repeats an election, a failed write or a race from just before its cause, with other random timings.
 
-use explanation::{Span, Subject};
-use session::{
-    Input, Position, Rebase, RebaseError, Session,
-    model::{ConsoleQuery, EntryContent},
-    play::narration::Event,
-};
-use units::{Arrange as _, Micros};
+use explanation::{Span, Subject, start_of_election};
+use session::{Input, Rebase, RebaseError, Session};
+use units::{Arrange as _, Micros, Names};
 
 use crate::{
     Change, Finding, Outcome, Replay, Task,
@@ -14,12 +10,6 @@ use crate::{
 };
 
 pub const REPLAYS: u64 = 100;
-
-/// A replay starts at most this many election timeouts before its subject.
-const LOOKBACK_TIMEOUTS: u64 = 10;
-
-/// A command that began this shortly before a write can race with it.
-const RACE_TIME: Micros = Micros::from_ms(200);
 
 const EVENTS_PER_STEP: usize = 16;
 
@@ -34,7 +24,8 @@ pub struct Tally {
 
 struct Finished {
     outcome: Outcome,
-    took: Micros,
+    /// The time since the latest fault of the replay, if it has one.
+    took: Option<Micros>,
     probe: Probe,
 }
 
@@ -44,64 +35,6 @@ pub struct Timings {
     /// The replay at index `i` has the seed `i + 1`.
     finished: Vec<Finished>,
     attempt: Option<(Rebase, Probe)>,
-}
-
-/// Returns the position before the fault that led to an election which ended at `time`.
-///
-/// A timer runs for at least one timeout, so a later fault is the cause only if there is no earlier one.
-fn before_election(session: &Session, time: Micros) -> Position {
-    let timeout = session.world().config().flags.election;
-    let earliest = time.since(Micros(LOOKBACK_TIMEOUTS * timeout.0));
-    let (mut cause, mut query) = (None, ConsoleQuery::latest(64));
-    loop {
-        let console = session.console(&query);
-        let entries = console
-            .entries
-            .iter()
-            .rev()
-            .filter(|entry| !entry.is_later && entry.at.stamp.time < time);
-        for entry in entries {
-            let at = entry.at.stamp.time;
-            match &entry.content {
-                _ if at < earliest => {
-                    return cause.unwrap_or_else(|| session.position_before_time(earliest));
-                }
-                EntryContent::Event(event, _) if matches!(**event, Event::Elected(..)) => {
-                    return cause.unwrap_or(entry.at);
-                }
-                EntryContent::Fault(_) => {
-                    let input = session
-                        .input_of_entry(entry.id)
-                        .and_then(|input| session.position_before_input(input));
-                    cause = input
-                        .filter(|input| input.stamp.time >= earliest)
-                        .or_else(|| Some(session.position_before_time(at)));
-                    if let Some(cause) = cause
-                        .filter(|_| at + timeout <= time + session.world().config().flags.heartbeat)
-                    {
-                        return cause;
-                    }
-                }
-                _ => {}
-            }
-        }
-        match console
-            .entries
-            .first()
-            .filter(|first| console.has_earlier && first.id < query.end_id)
-        {
-            Some(first) => query.end_id = first.id,
-            // Earlier than this, the cluster was still starting.
-            None => {
-                return cause.unwrap_or_else(|| {
-                    session
-                        .position_before_input(0)
-                        .unwrap_or_default()
-                        .max(session.position_before_time(earliest))
-                });
-            }
-        }
-    }
 }
 
 fn has_failed(session: &Session, write: Write) -> bool {
@@ -138,31 +71,31 @@ impl Timings {
     /// Whether the subject is an election, a write that got no definite result, or one that raced with another.
     pub fn applies_to(session: &Session, subject: &Subject) -> bool {
         matches!(subject, Subject::Election { .. })
-            || Write::of_subject(subject)
-                .is_some_and(|write| has_failed(session, write) || write.is_racing(session.world()))
+            || Write::of_subject(subject).is_some_and(|write| {
+                has_failed(session, write) || !write.racers(session).is_empty()
+            })
     }
 
     /// # Errors
     /// Fails if the session cannot be replayed from the subject's cause.
     pub fn new(session: &Session, subject: &Subject) -> Result<Self, RebaseError> {
-        let (start, probe) = if let Subject::Election { at, .. } = subject {
-            let start = Rebase::at(session, before_election(session, *at))?;
-            let probe = ElectionProbe::new(start.session(), *at);
+        let (start, probe) = if let Subject::Election { candidate, round } = *subject {
+            let cause = session.position_before_time(start_of_election(session, candidate, round));
+            // Before the first input, the cluster was still starting.
+            let first_input = session
+                .position_before_input(0)
+                .filter(|first| first.stamp.time <= round.at);
+            let start = Rebase::at(session, cause.max(first_input.unwrap_or_default()))?;
+            let probe = ElectionProbe::new(start.session(), round.at);
             (start, Probe::Election(probe))
         } else {
             let write = Write::of_subject(subject).ok_or(RebaseError::NotEditable)?;
-            let start = Rebase::at(
-                session,
-                session.position_before_time(write.sent.since(RACE_TIME)),
-            )?;
-            (
-                start,
-                Probe::Write(WriteProbe::new(
-                    session,
-                    write,
-                    write.is_racing(session.world()),
-                )),
-            )
+            let racers = write.racers(session);
+            let first = racers
+                .iter()
+                .fold(write.sent, |first, racer| first.min(racer.sent));
+            let start = Rebase::at(session, session.position_before_time(first))?;
+            (start, Probe::Write(WriteProbe::new(session, write, racers)))
         };
         Ok(Self {
             start,
@@ -184,6 +117,11 @@ impl Timings {
             Change::Timings(seed),
             Some(self.probe.clone()),
         )
+    }
+
+    /// Returns the names with which the outcomes and findings are drawn.
+    pub fn names(&self) -> Names {
+        self.start.session().names()
     }
 
     /// Returns the number of replays that have finished.
@@ -216,7 +154,7 @@ impl Timings {
         let losers = self
             .elections()
             .flat_map(|probe| &probe.losers)
-            .map(|(name, _)| (Outcome::Winner(name.clone()), None));
+            .map(|(member, _)| (Outcome::Winner(*member), None));
         for (outcome, example) in outcomes.chain(losers) {
             let count = u64::from(example.is_some());
             match tallies.iter_mut().find(|tally| tally.outcome == outcome) {
@@ -228,11 +166,10 @@ impl Timings {
                 }),
             }
         }
-        tallies.arrange_by_key(|tally| {
-            (
-                !matches!(tally.outcome, Outcome::Winner(_)),
-                tally.outcome.to_string(),
-            )
+        tallies.arrange_by_key(|tally| match &tally.outcome {
+            Outcome::Winner(member) => (member.0, None),
+            Outcome::Write(.., Some((_, value))) => (usize::MAX, Some(value.0.clone())),
+            _ => (usize::MAX, None),
         });
         tallies
     }
@@ -248,7 +185,7 @@ impl Timings {
     }
 
     fn add_election_findings(&self, findings: &mut (Vec<Finding>, Vec<Finding>)) {
-        let is_won = |finished: &&Finished| finished.outcome != Outcome::NoWinner;
+        let is_won = |finished: &&Finished| matches!(finished.outcome, Outcome::Winner(_));
         let won: Vec<&Finished> = self.finished.iter().filter(is_won).collect();
         let wins: Vec<bool> = self
             .finished
@@ -259,7 +196,7 @@ impl Timings {
             Some(if *is_won {
                 Finding::LeaderElected
             } else {
-                Finding::SameOutcome(Outcome::NoWinner)
+                Finding::SameOutcome(self.finished.first()?.outcome.clone())
             })
         };
         compare(&wins, elected, Finding::WhetherElected, findings);
@@ -290,12 +227,12 @@ impl Timings {
             .filter(|loser| loser.1 && self.elections().all(|probe| probe.losers.contains(loser)));
         findings
             .0
-            .extend(always_behind.map(|(name, _)| Finding::LogBehind(name.clone())));
-        let times = || won.iter().map(|finished| finished.took);
+            .extend(always_behind.map(|(member, _)| Finding::LogBehind(*member)));
+        let times = || won.iter().filter_map(|finished| finished.took);
         if let Some((least, most)) = times()
             .min()
             .zip(times().max())
-            .filter(|(least, most)| Span(*least).to_string() != Span(*most).to_string())
+            .filter(|(least, most)| Span(*least).rounded() != Span(*most).rounded())
         {
             findings
                 .1
@@ -342,9 +279,11 @@ impl Task for Timings {
         for _ in 0..EVENTS_PER_STEP {
             let is_over = !rebase.advance();
             if let Some(outcome) = probe.observe(&rebase, is_over) {
+                let (session, fork) = (rebase.session(), rebase.pairing().fork());
+                let fault = session.fault_times(fork.stamp.time, session.now()).next();
                 self.finished.push(Finished {
                     outcome,
-                    took: rebase.progress().0,
+                    took: fault.map(|time| session.now().since(time)),
                     probe,
                 });
                 return true;

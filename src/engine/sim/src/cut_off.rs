@@ -53,6 +53,11 @@ impl World {
         }
     }
 
+    /// Returns the number of client jobs that are cut off from the cluster.
+    pub fn disconnected_job_count(&self) -> usize {
+        self.cut_off.len()
+    }
+
     /// Returns the client job that sends or receives this event, or `None` if the event is not
     /// traffic of an open call or stream.
     fn job_of_network_event(&self, event: &Event) -> Option<Owner> {

@@ -132,7 +132,8 @@ impl World {
             return;
         };
         let by = leader.and_then(|leader| {
-            let term = self.nodes[leader].server()?.raft().term();
+            // The leader may have stopped or moved on since it sent its entries.
+            let term = node.server()?.raft().term();
             let from = before[first].index;
             Some(Overwrite { leader, term, from })
         });
@@ -155,6 +156,11 @@ impl World {
                 entry: (entry.term, entry.index),
                 by,
             };
+            // A snapshot also removes the entries that it contains.
+            let applied = self.trail(dropped.request).and_then(|trail| trail.entry);
+            if by.is_some() && applied == Some(dropped.entry) {
+                continue;
+            }
             self.note(|| Fact::Dropped(dropped));
             self.trails.record_dropped_entry(dropped);
         }

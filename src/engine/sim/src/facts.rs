@@ -3,25 +3,29 @@
 //! Recording is off unless [`World::record_facts`] turns it on, which is meant for a copy that replays
 //! part of a session. It never affects the simulation, and is part of no hash.
 
-use super::{Decision, DroppedLogEntry, Owner, Packet, World};
+use super::{Decision, DecisionId, DroppedLogEntry, Owner, Packet, World};
 use etcd::{
     CallKey, StreamKey,
     api::{Error, Request, Response, StreamRequest, StreamResponse},
 };
-use units::{Index, LeaseId};
+use units::{Index, LeaseId, Term};
 
 /// Something that happened. Members are identified by their indexes.
 #[derive(Clone, Debug)]
 pub enum Fact {
     Sent(Box<Packet>),
-    /// What happened next to the packet with this ID.
+    /// The receiver's process read the packet.
+    Delivered(Box<Packet>),
+    /// What else happened to the packet with this ID.
     Packet(u64, PacketFact),
     /// `packet` is the ID of the packet that caused the decision, if any.
     Decided {
+        id: DecisionId,
         member: usize,
         packet: Option<u64>,
         decision: Decision,
     },
+    Committed(Box<Commit>),
     /// A member gave a client's call the ID by which Raft entries name it.
     Named {
         member: usize,
@@ -61,10 +65,22 @@ pub enum Fact {
     },
 }
 
+/// A leader's commit, with what the leader knew at that moment. It may crash in the same step.
+#[derive(Clone, Debug)]
+pub struct Commit {
+    pub leader: usize,
+    pub term: Term,
+    /// The commit index before and after.
+    pub from: Index,
+    pub to: Index,
+    /// The term of the entry at `to`.
+    pub entry_term: Term,
+    /// Each voter, with the last index that it had confirmed.
+    pub confirmed: Vec<(usize, Index)>,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PacketFact {
-    /// The receiver's process read the packet.
-    Delivered,
     Lost,
     Stalled,
     /// The packet's link was healed. Its messages continue in the packet with this ID, which may be itself.
@@ -114,6 +130,10 @@ impl World {
         self.facts = Some(Vec::new());
     }
 
+    pub fn stop_recording_facts(&mut self) {
+        self.facts = None;
+    }
+
     /// Removes and returns the facts so far, in the order in which they happened.
     pub fn take_facts(&mut self) -> Vec<Fact> {
         self.facts.as_mut().map(std::mem::take).unwrap_or_default()
@@ -132,6 +152,28 @@ impl World {
 
     pub(super) fn note_packet(&mut self, id: u64, what: PacketFact) {
         self.note(|| Fact::Packet(id, what));
+    }
+
+    /// Notes a commit if `member` leads. A follower only learns of one.
+    pub(super) fn note_commit(&mut self, member: usize, from: Index, to: Index) {
+        let raft = self.nodes[member].server().map(etcd::Server::raft);
+        let Some(raft) =
+            raft.filter(|raft| self.facts.is_some() && raft.role() == raft::Role::Leader)
+        else {
+            return;
+        };
+        let voters = raft.configuration().voters().into_iter();
+        let commit = Commit {
+            leader: member,
+            term: raft.term(),
+            from,
+            to,
+            entry_term: raft.log().term(to).unwrap_or_default(),
+            confirmed: voters
+                .filter_map(|id| Some((self.member_index(id)?, raft.progress(id)?.matched)))
+                .collect(),
+        };
+        self.note(|| Fact::Committed(Box::new(commit)));
     }
 
     /// `what` gets the call's request, unless a member has taken that.

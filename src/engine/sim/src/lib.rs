@@ -74,6 +74,7 @@ mod startup;
 mod stream;
 mod switch_release;
 mod trail;
+mod unread;
 mod watch_history;
 mod world;
 
@@ -98,6 +99,7 @@ pub use planned_crash::CrashStep;
 pub use protocol_event::{ProtocolEvent, ProtocolEventKind};
 pub use restore::BootRefusal;
 pub use stream::OpenStreamInfo;
-pub use trail::{Decision, DecisionRecord, Trail};
+pub use trail::{Decision, DecisionId, DecisionRecord, Trail};
+pub use unread::UnreadMessage;
 pub use watch_history::{ClientWatcher, ReceivedWatchMessage, WatchMessageKind, WatchTotals};
 pub use world::World;

@@ -71,6 +71,11 @@ pub struct DirectedLink {
 }
 
 impl DirectedLink {
+    /// Whether nothing gets through, because the link is cut or loses every packet.
+    pub const fn is_blocked(&self) -> bool {
+        self.cut_since.is_some() || self.loss_ppm >= 1_000_000
+    }
+
     /// Whether the link has no faults: no cut, loss, duplication, reordering or extra delay.
     pub fn is_healthy(&self) -> bool {
         let fault_ppm = self.loss_ppm + self.duplicate_ppm + self.reorder_ppm;
@@ -369,6 +374,15 @@ impl Network {
 }
 
 impl Packet {
+    /// Returns the packet's Raft messages. A lease request has none.
+    pub fn messages(&self) -> impl Iterator<Item = &raft::Message> {
+        let messages = match &self.payload {
+            Payload::Raft(messages) => &messages[..],
+            Payload::Lease(_) => &[],
+        };
+        messages.iter().map(|(message, _)| message)
+    }
+
     /// Whether etcd tolerates receiving this packet twice. That is false for forwarded proposals
     /// and lease requests: etcd relies on TCP not to duplicate them, and would execute them twice.
     pub fn is_safe_to_duplicate(&self) -> bool {

@@ -355,6 +355,11 @@ impl Node {
         &self.member
     }
 
+    /// Returns when the last of the disk syncs that the process has started ends.
+    pub const fn syncs_until(&self) -> Micros {
+        self.syncs_until
+    }
+
     /// Whether the node is a cluster member that has been started at least once and not removed.
     pub fn is_member(&self) -> bool {
         self.membership == MembershipState::Member
@@ -378,6 +383,11 @@ impl Node {
     /// Returns the number of WAL syncs that the member has completed, across restarts.
     pub const fn syncs(&self) -> u64 {
         self.syncs
+    }
+
+    /// Returns when the member's process was last started.
+    pub const fn started_at(&self) -> Micros {
+        self.started_at
     }
 
     /// Returns the number of times the member's process has been started.

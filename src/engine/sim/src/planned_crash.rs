@@ -24,7 +24,7 @@ pub enum CrashStep {
     Confirmed(u8),
     /// The leader has committed the entry, but has not announced that.
     Committed,
-    /// The leader has sent the new commit index to its followers.
+    /// The leader has sent the new commit index to the client's member, or to any if it is that member.
     Announced,
     /// The client's member has applied the entry. If it is the leader, it has sent no response.
     Applied,
@@ -182,11 +182,12 @@ impl World {
     }
 
     fn has_reached_step(&self, plan: &PlannedCrash, request: u64) -> bool {
-        let mut sent = self
+        let mut messages = self
             .outbox
             .iter()
             .flat_map(|(_, messages)| messages)
-            .map(|(message, _)| &message.body);
+            .map(|(message, _)| message);
+        let mut sent = messages.clone().map(|message| &message.body);
         let Some((leader, index, term)) = plan.entry else {
             return plan.step == CrashStep::Forwarded
                 && sent.any(|body| matches!(body, Body::Propose(all) if all.iter().any(|one| request_id_of(one.kind, &one.data) == request)));
@@ -202,7 +203,16 @@ impl World {
                 let followers = (0..self.nodes.len()).filter(|member| *member != leader);
                 followers.filter(has_synced).count() >= count.into()
             }
-            CrashStep::Committed | CrashStep::Announced => {
+            // A leader that waits for its disk commits long before it can say so.
+            CrashStep::Announced => {
+                let follower = plan.server.filter(|server| *server != leader);
+                messages.any(|message| {
+                    follower.is_none_or(|follower| self.member_index(message.to) == Some(follower))
+                        && message.term == term
+                        && matches!(message.body, Body::Append { commit, .. } | Body::Heartbeat { commit, .. } if commit >= index)
+                })
+            }
+            CrashStep::Committed => {
                 self.nodes[leader].server().is_some_and(|server| server.raft().log().committed() >= index)
             }
             CrashStep::Sent | CrashStep::Forwarded | CrashStep::Applied | CrashStep::Replied => false,

@@ -469,7 +469,12 @@ impl World {
         let is_final =
             known.caller.plain || known.caller.client.is_some() && known.watches.is_empty();
         let connection = known.connection;
-        self.note_stream(stream, || ClientFact::Broke);
+        self.note_stream(stream, || match error {
+            Error::NoLeader => {
+                ClientFact::Replied(Box::new(crate::facts::Reply::Error(Error::NoLeader)))
+            }
+            _ => ClientFact::Broke,
+        });
         let at = self.now + self.config.delays.client_link.sample(&mut self.rng);
         let error = error.clone();
         let event = if is_final {

@@ -100,6 +100,22 @@ pub struct DecisionRecord {
     pub decision: Decision,
 }
 
+/// Identifies a decision, and says where a replay finds it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct DecisionId {
+    pub number: u64,
+    pub at: Micros,
+}
+
+impl DecisionRecord {
+    pub const fn id(&self) -> DecisionId {
+        DecisionId {
+            number: self.number,
+            at: self.at,
+        }
+    }
+}
+
 /// The recent history kept for diagrams: each request's progress, the members' decisions, and the
 /// log entries that members dropped.
 #[derive(Clone, Debug, Default)]
@@ -216,19 +232,23 @@ impl World {
 
     fn record_decision(&mut self, member: usize, decision: Decision) {
         let packet = self.delivering;
-        self.note(|| Fact::Decided {
-            member,
-            packet,
-            decision,
-        });
-        let decision = DecisionRecord {
+        let record = DecisionRecord {
             number: self.trails.decision_count,
             at: self.now,
             member,
             packet,
             decision,
         };
-        self.trails.push_decision(decision);
+        self.note(|| Fact::Decided {
+            id: record.id(),
+            member,
+            packet,
+            decision,
+        });
+        if let Decision::Raft(raft::Decision::Committed { from, to }) = decision {
+            self.note_commit(member, from, to);
+        }
+        self.trails.push_decision(record);
     }
 
     fn begin_call_trail(&mut self, member: usize, call: CallKey, request: u64) {

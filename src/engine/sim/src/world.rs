@@ -11,7 +11,7 @@ use super::{
     event_queue::{Event, EventQueue, Happened, Process},
     exit::CrashPoints,
     external_calls::ExternalCalls,
-    facts::{Fact, PacketFact},
+    facts::Fact,
     failover::MemberFailure,
     members::{self, member_addresses},
     network::Network,
@@ -421,7 +421,7 @@ impl World {
         {
             return self.lose_packet(packet, self.now);
         }
-        self.note_packet(packet.id, PacketFact::Delivered);
+        self.note(|| Fact::Delivered(Box::new(packet.clone())));
         self.record_vote_requests(to, &packet.payload);
         self.report_snapshot_status(&packet, true);
         let process = self.nodes[to].process(to);

@@ -1,14 +1,14 @@
 //! User-facing messages in English and Chinese. The `sentences!` macro keeps both translations in
 //! one table row, next to the type that they describe.
 
-use crate::{Index, LeaseId, Micros, NodeId, Term};
+use crate::{Index, Micros, Names, Term};
 
-/// The context for formatting a message: the language, and the display names of members.
+/// The context for formatting a message: the language, and the names of members and leases.
 #[derive(Clone, Copy)]
 pub struct Speech<'a> {
     pub chinese: bool,
-    /// Returns the display name for a member ID.
-    pub member: &'a dyn Fn(NodeId) -> String,
+    /// Without names, a member or a lease is drawn as its ID.
+    pub names: Option<&'a Names>,
 }
 
 /// A value that can be formatted in English or Chinese, either as a whole message or as an argument
@@ -117,7 +117,7 @@ macro_rules! sentences {
 impl Speech<'_> {
     pub const ENGLISH: Speech<'static> = Speech {
         chinese: false,
-        member: &|id| id.to_string(),
+        names: None,
     };
 
     /// Picks the template for the current language from `texts` and fills in its placeholders.
@@ -239,14 +239,13 @@ macro_rules! values {
 }
 
 values! {
-    char, str, String, u32, u64, usize, i32, i64, Index, LeaseId => |value, _| value.to_string()
+    char, str, String, u32, u64, usize, i32, i64, Index => |value, _| value.to_string()
 }
 values! { bool => |value, _| u8::from(*value).to_string() }
 // Only the number. The template supplies the `t` prefix or the word "term".
 values! { Term => |term, _| term.0.to_string() }
 // Durations are formatted as whole milliseconds.
 values! { Micros => |span, _| span.as_ms().to_string() }
-values! { NodeId => |id, speech| (speech.member)(*id) }
 
 impl<T: Say + ?Sized> Say for &T {
     fn say(&self, speech: Speech<'_>) -> String {

@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use proof::harness::visits::Inputs;
 use session::{
-    Position, Seek, link, play,
-    play::narration::Event,
+    Position, Seek, link,
+    model::Event,
+    play,
     script::{InputKeyword, Style},
 };
 
@@ -217,16 +218,20 @@ fn an_effect_never_precedes_its_cause() {
                 let EntryContent::Event(event, _) = &entry.content else {
                     continue;
                 };
-                if let Event::MajorityLost | Event::MajorityRegained = **event {
+                if let Event::MajorityLost | Event::MajorityRegained = event.claim {
                     has_quorum = !has_quorum;
-                    assert_eq!(has_quorum, **event == Event::MajorityRegained, "{context}");
+                    assert_eq!(
+                        has_quorum,
+                        event.claim == Event::MajorityRegained,
+                        "{context}"
+                    );
                 }
                 continue;
             };
             assert_eq!(started.insert(output.run), output.is_start, "{context}");
             // No line of an entry was printed after a later fault or event, except a repeated one.
             let is_cause = |later: &&ConsoleEntry| match &later.content {
-                EntryContent::Event(event, _) => !event.may_repeat(),
+                EntryContent::Event(event, _) => !event.claim.may_repeat(),
                 content => matches!(content, EntryContent::Fault(_)),
             };
             if let Some(cause) = all[index..].iter().find(is_cause) {

@@ -99,7 +99,7 @@ fn a_crash_before_sending_keeps_the_wal_write_and_cuts_no_link() {
                 .rows
                 .iter()
                 .flat_map(|row| row.members.iter())
-                .all(|state| state.cut_links == 0)
+                .all(|state| state.cut_links.is_empty())
     );
     assert_ne!(explanation.answer, Answer::Unknown);
     let written = |session: &Session| {
@@ -227,5 +227,75 @@ fn no_write_that_is_called_certain_is_ever_lost() {
     assert!(
         certain > 20 && lost_otherwise > 20,
         "{certain} certain, {lost_otherwise} lost"
+    );
+}
+
+#[test]
+fn a_commit_that_nobody_heard_of_is_made_again() {
+    let session = played("", &[("put a 1 --endpoints=127.0.0.1:22379", 100)]);
+    let crashes = crashes_of(&session, "put a");
+    let index = crashes
+        .crashes()
+        .iter()
+        .position(|crash| crash.step == CrashStep::Committed);
+    let replay = index
+        .and_then(|index| crashes.replay(&session, index))
+        .expect("the leader commits")
+        .finish();
+    let explanation = explain(replay.session(), &subject_with(replay.session(), "put a"));
+    assert!(
+        matches!(explanation.answer, Answer::CommittedAgain(..)),
+        "{:?}",
+        explanation.answer
+    );
+    assert!(
+        explanation
+            .rows
+            .iter()
+            .any(|row| matches!(row.step, Step::CommittedWithOwn(..)))
+    );
+}
+
+#[test]
+fn a_leader_with_a_slow_disk_crashes_only_once_it_has_announced_the_commit() {
+    let session = played(
+        "",
+        &[
+            ("sim disk infra1 slow 100ms", 0),
+            ("put a 1 --endpoints=127.0.0.1:22379", 1_000),
+        ],
+    );
+    let crashes = crashes_of(&session, "put a");
+    let index = crashes
+        .crashes()
+        .iter()
+        .position(|crash| crash.step == CrashStep::Announced);
+    let replay = index
+        .and_then(|index| crashes.replay(&session, index))
+        .expect("the leader announces it")
+        .finish();
+    let answer = explain(replay.session(), &subject_with(replay.session(), "put a")).answer;
+    assert!(matches!(answer, Answer::Committed(..)), "{answer:?}");
+}
+
+#[test]
+fn a_write_has_no_crash_after_its_client_gave_up() {
+    let session = played(
+        "",
+        &[
+            ("sim cut infra2 > infra1", 0),
+            (
+                "put a 1 --endpoints=127.0.0.1:22379 --command-timeout=200ms",
+                400,
+            ),
+            ("sim heal", 2_000),
+        ],
+    );
+    let subject = subject_with(&session, "put a");
+    let explanation = explain(&session, &subject);
+    assert_eq!(explanation.answer, Answer::CommittedUnheard(true));
+    let crashes = Crashes::new(&session, &subject, &explanation).map(Crashes::finish);
+    assert!(
+        crashes.is_ok_and(|crashes| crashes.crashes().iter().all(|crash| crash.result.is_some()))
     );
 }

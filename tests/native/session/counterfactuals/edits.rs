@@ -361,15 +361,150 @@ fn the_heading_shows_where_long_values_differ_and_counts_many_keys() {
 }
 
 #[test]
-fn an_election_after_another_fault_is_still_the_same_election() {
+fn elections_after_different_faults_are_not_paired() {
     let session = played("", &[("sim kill infra1", 100), ("sim kill infra1", 5_000)]);
     let found = summary(&edited(&session, "sim kill", ""));
+    let elections = found.iter().filter(|line| line.contains("leader of term"));
     assert!(
-        found.iter().all(|line| !line.contains("does not happen")
-            && !line.contains("new election")
-            && !line.contains("not finished")),
+        elections
+            .map(|line| line.matches("leader of term").count())
+            .eq([1, 1]),
         "{found:#?}"
     );
+    assert!(
+        found[1].starts_with("“infra1 killed” now leads to an election"),
+        "{found:#?}"
+    );
+}
+
+#[test]
+fn a_restart_of_a_member_that_was_never_killed_is_skipped_or_shown() {
+    let session = |restart| {
+        played(
+            "",
+            &[
+                ("put a 1", 100),
+                ("sim kill infra1", 3_000),
+                (restart, 3_000),
+                ("put a 2", 100),
+            ],
+        )
+    };
+    let found = summary(&edited(&session("sim restart infra1"), "sim kill", ""));
+    assert_eq!(found[0], "The election that infra2 won does not happen.");
+    assert!(
+        found.iter().any(|line| line
+            .starts_with("sim restart infra1 => - (skipped: its member is still running")),
+        "{found:#?}"
+    );
+    let found = summary(&edited(
+        &session("sleep 0.1; sim restart infra1"),
+        "sim kill",
+        "",
+    ));
+    assert!(
+        found[0].starts_with("“infra1 started” now leads to an election"),
+        "{found:#?}"
+    );
+    assert!(
+        found
+            .iter()
+            .any(|line| line.ends_with("(now hits infra1 while running)")),
+        "{found:#?}"
+    );
+}
+
+#[test]
+fn the_heading_names_a_failed_command_before_another_value() {
+    let session = played(
+        "",
+        &[
+            ("put n 1", 100),
+            ("put n 2", 100),
+            ("get n", 100),
+            ("get n --rev=3", 100),
+        ],
+    );
+    let replay = edited(&session, "put n 2", "");
+    assert_eq!(
+        summary(&replay)[..2],
+        [
+            "`get n --rev=3` now returns an error.",
+            "At this point, `n` is `1` instead of `2`."
+        ]
+    );
+    let failure = replay.comparison().and_then(Comparison::failure);
+    assert_eq!(
+        failure.map(|(_, entry)| entry),
+        Some(entry_with(replay.session(), "--rev=3"))
+    );
+}
+
+#[test]
+fn the_heading_names_a_key_that_expires_early_with_another_lease() {
+    let session = played(
+        "",
+        &[
+            ("lease grant 5", 100),
+            ("put one 1 --lease=$LEASE", 100),
+            ("lease grant 8", 100),
+            ("put two 2 --lease=$LEASE", 12_000),
+        ],
+    );
+    let found = summary(&edited(&session, "grant 8", ""));
+    assert!(
+        found[0].starts_with("`two` is now attached to lease A, and is deleted 3")
+            && found[0].ends_with("earlier."),
+        "{found:#?}"
+    );
+    assert!(
+        found
+            .iter()
+            .all(|line| !line.contains("has not expired") && !line.contains("are the same")),
+        "{found:#?}"
+    );
+}
+
+#[test]
+fn the_heading_names_a_client_that_ends_before_a_later_expiry() {
+    let session = played(
+        "",
+        &[
+            ("lease grant 3; put a 1 --lease=$LEASE", 100),
+            ("watch b --endpoints=127.0.0.1:22379", 100),
+            ("sim kill infra1", 20_000),
+        ],
+    );
+    let found = summary(&edited(&session, "sim kill", "sim isolate infra2"));
+    assert!(
+        found[0].starts_with("`watch b") && found[0].contains("has now ended"),
+        "{found:#?}"
+    );
+    assert!(
+        found[1].starts_with("Lease A expires") || found[1].contains("election"),
+        "{found:#?}"
+    );
+}
+
+#[test]
+fn the_key_table_begins_where_the_histories_part() {
+    let session = played(
+        "",
+        &[
+            ("put a 0", 1_000),
+            ("for i in $(seq 9); do put a $i; sleep 1; done", 10_000),
+        ],
+    );
+    let replay = edited(&session, "put a 0", "put a x");
+    let table = replay
+        .comparison()
+        .and_then(|found| found.keys.clone())
+        .expect("the stores differ");
+    let values = table.keys[0]
+        .new
+        .iter()
+        .filter_map(|stretch| stretch.value.as_deref());
+    assert_eq!(values.collect::<Vec<_>>(), ["x", "1", "2", "3", "9"]);
 }
 
 #[test]
@@ -389,15 +524,87 @@ fn the_heading_names_no_lock_key_and_no_lease_that_was_never_granted() {
 }
 
 #[test]
-fn an_election_that_an_edit_brings_forward_is_shown_once() {
+fn an_election_that_a_new_fault_causes_is_new() {
     let session = played("", &[("get a", 15_000), ("sim kill infra1", 5_000)]);
     let found = summary(&edited(&session, "get a", "sim kill infra1"));
-    let elections: Vec<&String> = found
-        .iter()
-        .filter(|line| line.contains("leader of term"))
-        .collect();
     assert!(
-        matches!(elections[..], [one] if one.ends_with("earlier)")),
+        found[0].starts_with("“infra1 killed” now leads to an election"),
         "{found:#?}"
     );
+    assert!(
+        found.iter().all(|line| !line.ends_with("earlier)")),
+        "{found:#?}"
+    );
+}
+
+#[test]
+fn a_later_step_down_is_not_paired_with_one_that_the_edit_causes() {
+    let session = played(
+        "",
+        &[
+            ("sim kill infra1", 4_000),
+            ("sim restart infra1", 3_000),
+            ("sim disk infra2 slow 3s; sim disk infra3 slow 3s", 0),
+            ("put a 1", 6_000),
+        ],
+    );
+    let lines = summary(&edited(&session, "sim kill", "sim stop infra1"));
+    let step_downs = Vec::from_iter(
+        lines
+            .iter()
+            .filter(|line| line.contains("infra1 stepped down")),
+    );
+    assert!(
+        matches!(step_downs[..], [line] if line.starts_with("- => ") && line.contains("follows from")),
+        "{lines:#?}"
+    );
+}
+
+#[test]
+fn a_fault_that_was_repaired_before_an_election_is_not_its_cause() {
+    let session = played(
+        "",
+        &[
+            ("sim kill infra3", 100),
+            ("sim freeze infra1", 100),
+            ("sim restart infra3", 5_000),
+            ("sim thaw infra1", 3_000),
+            (
+                "sim disk infra1 slow 3s; sim disk infra2 slow 3s; sim disk infra3 slow 3s",
+                0,
+            ),
+            ("put a 1", 4_000),
+            ("sim heal", 9_000),
+        ],
+    );
+    let lines = summary(&edited(&session, "sim restart", ""));
+    let first = lines
+        .iter()
+        .find(|line| line.contains("is the leader of term 3, with") && !line.starts_with('-'));
+    assert!(
+        first.is_some_and(|line| line.contains("=> - (follows from “infra3 started”)")),
+        "{lines:#?}"
+    );
+}
+
+#[test]
+fn a_lease_with_another_letter_is_named_as_the_same_one() {
+    let session = played(
+        "",
+        &[
+            ("etcdctl put k 1; etcdctl lease grant 3", 100),
+            ("lease grant 6", 100),
+            (
+                "etcdctl get k | grep -q 1 && etcdctl put a 1 --lease=$LEASE",
+                8_000,
+            ),
+        ],
+    );
+    let lines = summary(&edited(&session, "lease grant 3", ""));
+    for note in [
+        "(this lease is never granted here)",
+        "(the original’s lease B is called A here)",
+    ] {
+        assert!(lines.iter().any(|line| line.ends_with(note)), "{lines:#?}");
+    }
 }

@@ -29,7 +29,7 @@ fn entry_with(session: &Session, text: &str) -> u64 {
 
 fn subject_with(session: &Session, text: &str) -> Subject {
     let all = subjects(session, entry_with(session, text));
-    all[main_subject(&all)].clone()
+    all[main_subject(&all)]
 }
 
 fn edited(session: &Session, command: &str, text: &str) -> Replay {
@@ -54,13 +54,18 @@ fn describe(item: Option<&Item>) -> String {
 
 /// Returns the effects, and a line for each difference.
 fn summary(replay: &Replay) -> Vec<String> {
-    let Comparison { effects, rows, .. } = replay.comparison().expect("the replay has finished");
+    let Comparison {
+        effects,
+        rows,
+        names,
+        ..
+    } = replay.comparison().expect("the replay has finished");
     let differences = rows.iter().filter_map(|row| match row {
         Row::Changed(difference) => {
             let note = difference
                 .note
                 .as_ref()
-                .map(|note| format!(" ({note})"))
+                .map(|note| format!(" ({})", names.name(note)))
                 .unwrap_or_default();
             Some(format!(
                 "{} => {}{note}",
@@ -72,7 +77,7 @@ fn summary(replay: &Replay) -> Vec<String> {
     });
     effects
         .iter()
-        .map(ToString::to_string)
+        .map(|effect| names.name(effect).to_string())
         .chain(differences)
         .collect()
 }

@@ -16,12 +16,21 @@ fn counts(timings: &Timings) -> Vec<(String, u64)> {
     timings
         .tallies()
         .iter()
-        .map(|tally| (tally.outcome.to_string(), tally.count))
+        .map(|tally| {
+            (
+                timings.names().name(&tally.outcome).to_string(),
+                tally.count,
+            )
+        })
         .collect()
 }
 
 fn findings(timings: &Timings) -> [Vec<String>; 2] {
-    <[_; 2]>::from(timings.findings()).map(|all| all.iter().map(ToString::to_string).collect())
+    <[_; 2]>::from(timings.findings()).map(|all| {
+        all.iter()
+            .map(|finding| timings.names().name(finding).to_string())
+            .collect()
+    })
 }
 
 #[test]
@@ -57,7 +66,7 @@ fn both_followers_win_some_replays() {
             .session()
             .world()
             .leader()
-            .map(|leader| Outcome::Winner(format!("infra{}", leader + 1)));
+            .map(|leader| Outcome::Winner(units::MemberIndex(leader)));
         assert_eq!(leader, Some(tally.outcome));
         assert_eq!(
             Session::from_script(&replay.session().script()).map(|copy| copy.hash()),

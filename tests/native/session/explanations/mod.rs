@@ -1,13 +1,24 @@
-//! Tests for the explanations of console entries.
+//! Tests for the explanations of console entries. `tests/truth` checks those of random sessions.
 
 mod examples;
-mod network;
-mod random;
 
-use explanation::{Answer, Explanation, Fate, Lane, Step, explain, subjects};
-use units::Say as _;
+use explanation::{Answer, Explanation, Lane, Step, explain, subjects};
+use units::{MemberIndex, MemberSet, Term};
 
 use super::{typing::*, *};
+
+const INFRA1: MemberIndex = MemberIndex(0);
+const INFRA2: MemberIndex = MemberIndex(1);
+const INFRA3: MemberIndex = MemberIndex(2);
+
+/// Returns the members with these numbers in their names.
+fn members<const N: usize>(numbers: [usize; N]) -> MemberSet {
+    numbers.into_iter().map(|number| number - 1).collect()
+}
+
+fn heading(explanation: &Explanation) -> String {
+    explanation.names.name(&explanation.answer).to_string()
+}
 
 /// Formats an explanation with one line for each row, and its arrows in brackets.
 fn render(explanation: &Explanation) -> String {
@@ -15,10 +26,10 @@ fn render(explanation: &Explanation) -> String {
         Lane::Member(member) => (member + 1).to_string(),
         Lane::Client(_) => "client".to_owned(),
     };
-    let mut lines = vec![explanation.answer.to_string()];
+    let mut lines = vec![heading(explanation)];
     lines.extend(explanation.advice.map(|advice| advice.to_string()));
     for row in &explanation.rows {
-        let mut line = format!("- {}", row.step);
+        let mut line = format!("- {}", explanation.names.name(&row.step));
         for arrow in &row.arrows {
             line += &format!(
                 " [{}>{} {:?}]",

@@ -1,39 +1,38 @@
 //! Decides whether an uncommitted log entry can still be overwritten (Raft paper §5.4.1).
 
 use super::MemberLog;
-use crate::Session;
-use raft::{Rules, Tally};
-use sim::Node;
-use units::{Index, Term};
+use raft::{Entry, Rules, Tally};
+use sim::{Node, World};
 
-impl Session {
-    /// Whether every member that can be elected has this entry on disk. The entry is then committed once
-    /// a leader reaches a quorum, unless disks are damaged first.
-    pub fn is_entry_in_every_electable_log(&self, (index, term): (Index, Term)) -> bool {
-        let world = self.world();
-        let has_entry = |node: &Node| {
-            MemberLog::new(node).term_at(index) == Some(term)
-                && node.disk().term(index) == Some(term)
+/// Whether no member can be elected without this entry. The entry is then committed once a leader reaches a quorum,
+/// unless disks are damaged first.
+pub(super) fn is_in_every_electable_log(world: &World, entry: &Entry) -> bool {
+    // A forced new cluster replaces uncommitted entries with others of the same index and term.
+    let has_in_log = |node: &Node| MemberLog::new(node).get(entry.index) == Some(entry);
+    let has_on_disk =
+        |node: &Node| has_in_log(node) && node.disk().term(entry.index) == Some(entry.term);
+    let end_on_disk = |node: &Node| {
+        let last = node.disk().synced_index();
+        (node.disk().term(last), last)
+    };
+    let can_be_elected_without = |candidate: &Node| {
+        // A candidate that has the entry only in memory loses it in a crash.
+        let (log, last) = (
+            MemberLog::new(candidate),
+            MemberLog::new(candidate).last_index(),
+        );
+        let end = match has_in_log(candidate) {
+            true => end_on_disk(candidate),
+            false => end_on_disk(candidate).max((log.term_at(last), last)),
         };
-        // A candidate needs the votes of members whose logs are no newer than its own. A voter may yet
-        // lose what it has not synced.
-        let can_vote_for = |voter: &Node, candidate: &Node| {
-            let (own, disk) = (MemberLog::new(candidate), voter.disk());
-            let last = own.last_index();
-            (disk.term(disk.synced_index()), disk.synced_index()) <= (own.term_at(last), last)
-                || !has_entry(voter)
+        // A voter refuses a log that is behind its own, but may yet lose what it has not synced.
+        let vote = |id| {
+            let voter = world.node(world.member_index(id)?)?;
+            Some(!has_on_disk(voter) || end_on_disk(voter) <= end)
         };
-        let can_be_elected = |candidate: &Node| {
-            let vote = |id| {
-                Some(can_vote_for(
-                    world.node(world.member_index(id)?)?,
-                    candidate,
-                ))
-            };
-            candidate.state().configuration().voters.tally(vote) != Tally::Lost
-        };
-        let mut members = world.nodes().filter(|node| node.is_member());
-        world.rules() == Rules::default()
-            && members.all(|node| has_entry(node) || !can_be_elected(node))
-    }
+        !has_on_disk(candidate)
+            && candidate.state().configuration().voters.tally(vote) != Tally::Lost
+    };
+    let mut members = world.nodes().filter(|node| node.is_member());
+    world.rules() == Rules::default() && !members.any(can_be_elected_without)
 }

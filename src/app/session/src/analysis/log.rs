@@ -98,6 +98,14 @@ impl<'a> MemberLog<'a> {
         (first..=last).filter_map(move |number| self.get(Index(number)))
     }
 
+    /// Returns the committed entries that the member has yet to apply, and then the uncommitted ones.
+    pub(crate) fn unapplied(self) -> impl Iterator<Item = &'a raft::Entry> {
+        let committed = self.applied_index().0 + 1..=self.commit_index().0;
+        committed
+            .filter_map(move |number| self.get(Index(number)))
+            .chain(self.uncommitted())
+    }
+
     pub(crate) fn get(self, index: Index) -> Option<&'a raft::Entry> {
         match self.node.server() {
             Some(server) => server.raft().log().entry(index),

@@ -4,10 +4,7 @@
 use super::{MemberLog, leader_index};
 use crate::{Session, scene::Scene, view::AlternativeMember};
 use raft::Tally;
-use sim::{DirectedLink, MembershipState, Node, Power, World, normalized_host_port};
-
-/// The loss rate at which a link drops every message, in parts per million.
-const TOTAL_LOSS_PPM: u32 = 1_000_000;
+use sim::{MembershipState, Node, Power, World, normalized_host_port};
 
 /// A snapshot of which members are running and which links between them are blocked.
 pub(crate) struct Connectivity {
@@ -19,10 +16,7 @@ impl Connectivity {
     pub(crate) fn new(world: &World) -> Self {
         let is_up =
             |node: &Node| node.power() == Power::Up && node.membership() == MembershipState::Member;
-        let is_blocked = |(_, _, link): &(usize, usize, DirectedLink)| {
-            link.cut_since.is_some() || link.loss_ppm >= TOTAL_LOSS_PPM
-        };
-        let links = world.links().filter(is_blocked);
+        let links = world.links().filter(|(.., link)| link.is_blocked());
         Self {
             up: world.nodes().map(is_up).collect(),
             blocked_links: links.map(|(from, to, _)| (from, to)).collect(),

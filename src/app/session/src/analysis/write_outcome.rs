@@ -4,6 +4,7 @@
 use super::{
     MemberLog,
     entries::{entry_command_line, request_command_line},
+    entry_safety::is_in_every_electable_log,
     leader_index,
     log::leader_name_in_term,
     reachability,
@@ -21,7 +22,7 @@ use crate::{
 };
 use etcd::record::request_id_of;
 use raft::Body;
-use sim::{DroppedLogEntry, Node, Overwrite, Owner, Packet, Payload, Power, Trail};
+use sim::{DroppedLogEntry, Node, Overwrite, Owner, Power, Trail};
 use units::{Arrange, Index, Term};
 
 /// The maximum number of writes shown for one command.
@@ -103,8 +104,11 @@ impl Session {
             .filter(|trail| trail.entry.is_none());
         open.any(|trail| {
             let mut stalled = world.stalled_packets();
-            stalled.any(|packet| packet_contains(packet, trail.request))
-                && uncommitted_copies(scene, trail.request).is_empty()
+            stalled.any(|packet| {
+                packet
+                    .messages()
+                    .any(|message| message_contains(message, trail.request))
+            }) && unapplied_copies(scene, trail.request).is_empty()
         })
     }
 
@@ -206,11 +210,12 @@ pub(crate) fn write_outcome(scene: &Scene, trail: &Trail) -> WriteOutcome {
             asked,
             entry: Some((index, term)),
             held_by: Vec::new(),
+            is_safe: false,
             outcome: WriteStatus::Committed { revision },
         };
     }
     let request = trail.request;
-    let held = uncommitted_copies(scene, request);
+    let held = unapplied_copies(scene, request);
     let dropped: Vec<&DroppedLogEntry> =
         scene.world().dropped_entries_of_request(request).collect();
     let gone = dropped
@@ -222,17 +227,26 @@ pub(crate) fn write_outcome(scene: &Scene, trail: &Trail) -> WriteOutcome {
     member_indexes.extend(dropped.iter().map(|dropped| dropped.member));
     member_indexes.arrange();
     member_indexes.dedup();
+    let outcome = match entry {
+        Some(entry) => outcome_of_entry(scene, (request, entry), !held.is_empty(), &dropped),
+        None => outcome_without_entry(scene, trail),
+    };
+    let is_safe = |(member, (index, _)): &(usize, (Index, Term))| {
+        let entry = scene
+            .world()
+            .node(*member)
+            .and_then(|node| MemberLog::new(node).get(*index));
+        entry.is_some_and(|entry| is_in_every_electable_log(scene.world(), entry))
+    };
     WriteOutcome {
         asked,
         entry,
+        is_safe: outcome == WriteStatus::Open && held.iter().any(is_safe),
         held_by: member_indexes
             .into_iter()
             .map(|member_index| member_name(scene, member_index))
             .collect(),
-        outcome: match entry {
-            Some(entry) => outcome_of_entry(scene, (request, entry), !held.is_empty(), &dropped),
-            None => outcome_without_entry(scene, trail),
-        },
+        outcome,
     }
 }
 
@@ -267,35 +281,26 @@ fn member_name(scene: &Scene, member_index: usize) -> String {
     node.map_or_else(String::new, |node| node.identity().name.clone())
 }
 
-/// Returns the index of each member whose log holds the request uncommitted, with the entry's index
+/// Returns the index of each member whose log holds the request unapplied, with the entry's index
 /// and term.
-fn uncommitted_copies(scene: &Scene, request: u64) -> Vec<(usize, (Index, Term))> {
+fn unapplied_copies(scene: &Scene, request: u64) -> Vec<(usize, (Index, Term))> {
     let find = |(member_index, node): (usize, &Node)| {
         let entry = MemberLog::new(node)
-            .uncommitted()
+            .unapplied()
             .find(|entry| request_id_of(entry.kind, &entry.data) == request)?;
         Some((member_index, (entry.index, entry.term)))
     };
     scene.world().nodes().enumerate().filter_map(find).collect()
 }
 
-/// Returns whether a request is in a Raft message that is in flight or waiting to be sent.
+/// Returns whether a request is in a Raft message that a member may still read.
 fn is_in_flight(scene: &Scene, request: u64) -> bool {
     let world = scene.world();
+    let unread = world.moving_messages().chain(world.blocked_messages());
     let servers = world.nodes().filter_map(Node::server);
-    let mut unsent = servers.flat_map(|server| {
-        server
-            .unsent_messages()
-            .chain(server.blocked_peer_proposals())
-    });
-    let mut packets = world.packets().into_iter().chain(world.stalled_packets());
-    unsent.any(|message| message_contains(message, request))
-        || packets.any(|packet| packet.lost.is_none() && packet_contains(packet, request))
-}
-
-fn packet_contains(packet: &Packet, request: u64) -> bool {
-    matches!(&packet.payload, Payload::Raft(all)
-        if all.iter().any(|(message, _)| message_contains(message, request)))
+    let blocked = servers.flat_map(etcd::Server::blocked_peer_proposals);
+    let mut messages = unread.map(|unread| unread.message).chain(blocked);
+    messages.any(|message| message_contains(message, request))
 }
 
 fn message_contains(message: &raft::Message, request: u64) -> bool {
@@ -339,11 +344,20 @@ fn outcome_of_entry(
     is_in_a_log: bool,
     dropped: &[&DroppedLogEntry],
 ) -> WriteStatus {
-    let committed = most_committed_node(scene).map(MemberLog::new);
-    let index_committed = committed.is_some_and(|committed| {
-        committed.commit_index() >= entry.0 && committed.get(entry.0).is_some()
-    });
-    if index_committed && !can_never_commit(scene, entry) {
+    // A log that has the last committed entry agrees with the committed log up to there.
+    let committed = scene.observer.committed;
+    let has_both = |log: MemberLog<'_>| {
+        // A forced new cluster replaces uncommitted entries with others of the same term.
+        log.term_at(entry.0) == Some(entry.1)
+            && log
+                .get(entry.0)
+                .is_none_or(|own| request_id_of(own.kind, &own.data) == request)
+            && (log.commit_index() >= entry.0
+                || entry.0 <= committed.0
+                    && log.term_at(committed.0) == Some(committed.1)
+                    && log.get(committed.0) == scene.observer.committed_entry.as_ref())
+    };
+    if scene.world().nodes().map(MemberLog::new).any(has_both) {
         return WriteStatus::Committed { revision: None };
     }
     let last = dropped.iter().max_by_key(|dropped| dropped.at);
@@ -388,7 +402,7 @@ fn replacement_entry(
     let (index, term) = match (found, by) {
         (Some(entry), _) => (entry.index, entry.term),
         (None, Some(by)) => (by.from, by.term),
-        (None, None) => (index, Term(0)),
+        (None, None) => (index, scene.observer.committed.1),
     };
     let sent = by.filter(|overwrite| overwrite.term == term);
     Successor {

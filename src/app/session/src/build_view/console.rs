@@ -28,7 +28,7 @@ fn is_selected(entry: &LogEntry, query: &ConsoleQuery) -> bool {
 
 /// In a challenge, a refused vote would tell whose log is behind, and an event before the start is not the user's.
 fn is_hidden_in_challenge(entry: &LogEntry) -> bool {
-    matches!(&entry.body, Body::Event { event, .. } if event.may_repeat() || entry.at.stamp.time < task::START_TIME)
+    matches!(&entry.body, Body::Event { event, .. } if event.claim.may_repeat() || entry.at.stamp.time < task::START_TIME)
 }
 
 fn is_short(output: &Output) -> bool {
@@ -175,7 +175,7 @@ impl Session {
             self.position()
         };
         let (content, revision) = match &entry.body {
-            Body::Fault(fault) => (EntryContent::Fault(Arc::clone(fault)), None),
+            Body::Fault(fault, _) => (EntryContent::Fault(Arc::clone(fault)), None),
             Body::Event {
                 event,
                 revision,

@@ -1,45 +1,35 @@
-//! Summarizes each election from the members' decisions, says why leaders stepped down, and tracks
+//! Follows each round of votes through the members' decisions, says why leaders stepped down, and tracks
 //! who leads.
 
-use super::Observation;
-use crate::play::narration::{Event, member_names};
-use raft::{Decision, VoteRefusal};
-use sim::World;
-use units::{Micros, NodeId, Term};
+use raft::Decision;
+use sim::{DecisionId, DecisionRecord, World};
+use units::{MemberIndex, MemberSet, Micros, Term};
 
-/// The time after which an election without a winner is reported as failed.
-const VOTING_TIME: Micros = Micros::from_ms(200);
+use super::{Candidacy, Event, Observation, Round, RoundEnd, Shortfall, VoteReason};
 
-/// One round of vote or pre-vote requests, with the answers so far.
+/// A round, and how much of it the console has.
 #[derive(Clone, Debug)]
 struct Campaign {
-    candidate: usize,
-    term: Term,
-    is_pre_vote: bool,
-    started: Micros,
-    /// The start of the previous round for the same term, such as the pre-vote, or else `started`.
+    round: Round,
+    /// The start of the previous round for the same term, such as the pre-vote, or else its own.
     first_started: Micros,
-    /// When the round is reported as failed. `None` once it has been, although votes may still arrive.
-    deadline: Option<Micros>,
-    /// The members whose vote has reached the candidate.
-    counted: Vec<usize>,
-    refused: Vec<(usize, VoteRefusal)>,
+    /// Whether its count of votes needs no further event.
+    is_reported: bool,
+    reported_refusers: MemberSet,
 }
 
 /// The state of the elections, as far as the members' decisions have been read.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Elections {
-    /// The number of the first decision that has not been read.
-    next_decision: u64,
-    /// Each member's latest round, unless it has won that.
+    /// Each member's latest round.
     campaigns: Vec<Campaign>,
+    /// The rounds that ended at the time of the latest decisions, and that others have replaced.
+    replaced: Vec<Round>,
     /// The index, term and process epoch of each member that was elected and has not stepped down.
     leaders: Vec<(usize, Term, u32)>,
     has_had_leader: bool,
     /// The term and index of the cluster's leader, as last reported.
     current: Option<(Term, usize)>,
-    /// For each member that has won an election, when its latest winning campaign started.
-    wins: Vec<(usize, Micros)>,
 }
 
 impl Elections {
@@ -47,51 +37,45 @@ impl Elections {
         self.has_had_leader
     }
 
-    pub(super) fn has_news(&self, world: &World) -> bool {
-        world
-            .decisions()
-            .next_back()
-            .is_some_and(|last| last.number >= self.next_decision)
-            || self
-                .campaigns
-                .iter()
-                .any(|campaign| campaign.is_overdue(world))
+    /// Returns each member's latest round, and those that have only just been replaced.
+    pub(super) fn rounds(&self) -> impl Iterator<Item = &Round> {
+        let latest = self.campaigns.iter().map(|campaign| &campaign.round);
+        self.replaced.iter().chain(latest)
     }
 
-    /// Reads the new decisions, and returns what they amount to.
-    pub(super) fn take_observations(&mut self, world: &World) -> Vec<Observation> {
-        let first = self.next_decision;
-        let new: Vec<_> = world
-            .decisions()
-            .rev()
-            .take_while(|record| record.number >= first)
-            .collect();
+    /// Whether a round has something to report that no decision announces.
+    pub(super) fn has_news(&self, world: &World) -> bool {
+        self.campaigns
+            .iter()
+            .any(|campaign| campaign.has_news(world))
+    }
+
+    /// Reads new decisions, and returns what they amount to.
+    pub(super) fn take_observations(
+        &mut self,
+        world: &World,
+        new: &[&DecisionRecord],
+    ) -> Vec<Observation> {
         // A leader records that it steps down before it records why.
         let leaders = self.leaders.clone();
-        let (mut events, mut has_vote) = (Vec::new(), false);
-        for record in new.into_iter().rev() {
-            self.next_decision = record.number + 1;
+        let (mut found, mut has_vote) = (Vec::new(), false);
+        self.replaced
+            .retain(|round| round.end.is_some_and(|(_, at)| at == world.now()));
+        for record in new {
             if let sim::Decision::Raft(decision) = record.decision {
                 has_vote |= is_election_step(world, record.member, decision);
-                events.extend(self.read_vote(world, (record.member, record.at), decision));
-                events.extend(describe_leader_decision(
-                    world,
-                    &leaders,
-                    record.member,
-                    decision,
-                ));
+                self.read_vote(world, (record.member, record.id()), decision, &mut found);
+                let event = describe_leader_decision(world, &leaders, record.member, decision);
+                found.extend(event.map(|event| Observation::Event(event, Some(record.id()))));
             }
         }
         for campaign in &mut self.campaigns {
-            if campaign.is_overdue(world) {
-                events.extend(campaign.summarize(world, false));
-                (campaign.deadline, campaign.refused) = (None, Vec::new());
+            if campaign.has_news(world) {
+                campaign.settle(world, &mut found);
             }
         }
-        let events = events.into_iter().map(Observation::Event);
-        events
-            .chain(has_vote.then_some(Observation::Vote))
-            .collect()
+        found.extend(has_vote.then_some(Observation::Vote));
+        found
     }
 
     /// Reports the cluster's leader if it has changed. That takes no election if the leader fails.
@@ -103,104 +87,182 @@ impl Elections {
         if std::mem::replace(&mut self.current, leader) == leader {
             return None;
         }
-        let win = self
-            .wins
-            .iter()
-            .find(|(winner, _)| Some(*winner) == world.leader());
+        let win = self.campaign_of(world.leader());
         Some(Observation::Leader {
             leader,
             name: node.map_or("", |(_, node)| &node.member().name).into(),
-            campaign_started: win.map(|(_, started)| *started),
+            campaign_started: win.map(|campaign| campaign.first_started),
         })
     }
 
-    /// Returns the summary of the round that `decision` ends, if any.
+    fn campaign_of(&mut self, candidate: Option<usize>) -> Option<&mut Campaign> {
+        let mut campaigns = self.campaigns.iter_mut();
+        campaigns.find(|campaign| Some(campaign.round.candidate()) == candidate)
+    }
+
+    fn open_campaign_of(&mut self, candidate: Option<usize>) -> Option<&mut Campaign> {
+        self.campaign_of(candidate)
+            .filter(|campaign| campaign.round.end.is_none())
+    }
+
     fn read_vote(
         &mut self,
         world: &World,
-        (member, at): (usize, Micros),
+        (member, id): (usize, DecisionId),
         decision: Decision,
-    ) -> Vec<Event> {
-        let index_of = |candidate| {
-            self.campaigns
-                .iter()
-                .position(|campaign| Some(campaign.candidate) == candidate)
-        };
-        // A delayed request of an earlier round says nothing about the candidate's current one.
-        let round_of = |to, term, pre| {
-            index_of(world.member_index(to)).filter(|index| {
-                let campaign = &self.campaigns[*index];
-                (campaign.term, campaign.is_pre_vote) == (term, pre)
-            })
-        };
+        found: &mut Vec<Observation>,
+    ) {
         match decision {
             Decision::Campaigns { term, pre, .. } => {
-                let previous = index_of(Some(member)).map(|index| self.campaigns.remove(index));
-                let deadline = Some(world.now() + VOTING_TIME);
-                self.campaigns.push(Campaign {
-                    candidate: member,
+                let candidacy = Candidacy {
+                    member: MemberIndex(member),
                     term,
                     is_pre_vote: pre,
-                    started: at,
-                    first_started: previous
-                        .as_ref()
-                        .filter(|previous| previous.term == term)
-                        .map_or(at, |previous| previous.started),
-                    deadline,
-                    counted: vec![member],
-                    refused: Vec::new(),
-                });
-                // A successful pre-vote is left out, because the vote follows.
-                let failed = previous.filter(|previous| {
-                    previous.deadline.is_some() && (pre || previous.term != term)
-                });
-                return failed
-                    .map(|failed| failed.summarize(world, false))
-                    .unwrap_or_default();
+                };
+                self.start(world, Round::new(world, id, candidacy), found);
             }
-            Decision::Elected { term, .. } => {
-                let won = index_of(Some(member)).map(|index| self.campaigns.remove(index));
-                self.leaders.retain(|(leader, ..)| *leader != member);
-                self.leaders.push((member, term, epoch_of(world, member)));
-                self.has_had_leader = true;
-                self.wins.retain(|(winner, _)| *winner != member);
-                self.wins
-                    .extend(won.as_ref().map(|won| (member, won.first_started)));
-                // Rivals have lost, which is worth a sentence only if they were refused. That came first.
-                let mut events = Vec::new();
-                for rival in self.campaigns.iter_mut().filter(|rival| rival.term <= term) {
-                    if rival.deadline.take().is_some() && !rival.refused.is_empty() {
-                        events.extend(rival.summarize(world, false));
-                    }
-                }
-                events.extend(won.iter().flat_map(|won| won.summarize(world, true)));
-                return events;
-            }
-            Decision::VoteCounted {
-                from,
-                granted: true,
-                ..
-            } if let Some((index, voter)) =
-                index_of(Some(member)).zip(world.member_index(from)) =>
+            Decision::Elected { term, .. } => self.elect(world, member, term, found),
+            Decision::CampaignLost { .. }
+                if let Some(campaign) = self.open_campaign_of(Some(member)) =>
             {
-                let counted = &mut self.campaigns[index].counted;
-                if !counted.contains(&voter) {
-                    counted.push(voter);
-                }
+                campaign.finish(world, RoundEnd::NoMajority, found);
             }
-            Decision::VoteRefused { to, term, pre, why }
-                if let Some(index) = round_of(to, term, pre) =>
+            // A disabled rule can let a candidate count votes that seemed to be out of its reach.
+            Decision::VoteCounted { from, granted, .. }
+                if let Some((campaign, voter)) =
+                    self.campaign_of(Some(member)).zip(world.member_index(from))
+                    && (granted || campaign.round.end.is_none()) =>
             {
-                let refused = &mut self.campaigns[index].refused;
-                refused.retain(|(voter, _)| *voter != member);
-                refused.push((member, why));
+                campaign.round.add_answer(voter, granted);
+            }
+            Decision::VoteGranted { to, term, pre, .. }
+            | Decision::VoteRefused { to, term, pre, .. } => {
+                let reason = match decision {
+                    Decision::VoteRefused { why, .. } => Some(VoteReason::new(world, why, pre)),
+                    _ => None,
+                };
+                // A delayed request for another term says nothing about the candidate's current round.
+                if let Some(campaign) = self.open_campaign_of(world.member_index(to))
+                    && (
+                        campaign.round.candidacy.term,
+                        campaign.round.candidacy.is_pre_vote,
+                    ) == (term, pre)
+                {
+                    campaign.round.add_decision(member, reason);
+                    campaign.is_reported &=
+                        reason.is_none() || campaign.reported_refusers.contains(member);
+                }
             }
             Decision::QuorumLost { .. } | Decision::SteppedDown { .. } => {
                 self.leaders.retain(|(leader, ..)| *leader != member);
             }
             _ => {}
         }
-        Vec::new()
+    }
+
+    fn start(&mut self, world: &World, round: Round, found: &mut Vec<Observation>) {
+        let mut first_started = round.id.at;
+        let own = |campaign: &mut Campaign| campaign.round.candidate() == round.candidate();
+        for mut previous in self.campaigns.extract_if(.., own) {
+            let (earlier, count) = (previous.round.candidacy, previous.round.count());
+            if earlier.term == round.candidacy.term {
+                first_started = previous.round.id.at;
+            }
+            // A successful pre-vote is not reported, because the vote follows.
+            if earlier.is_pre_vote && !round.candidacy.is_pre_vote && count.votes >= count.needed {
+                previous.round.finish(world, RoundEnd::Won);
+            } else if previous.round.end.is_none() {
+                let end = previous.round.departure(world);
+                previous.finish(world, end.unwrap_or(RoundEnd::AskedAgain), found);
+            }
+            self.replaced.push(previous.round);
+        }
+        self.campaigns.push(Campaign {
+            round,
+            first_started,
+            is_reported: false,
+            reported_refusers: MemberSet::EMPTY,
+        });
+    }
+
+    fn elect(&mut self, world: &World, member: usize, term: Term, found: &mut Vec<Observation>) {
+        self.leaders.retain(|(leader, ..)| *leader != member);
+        self.leaders.push((member, term, epoch_of(world, member)));
+        self.has_had_leader = true;
+        // The refusals that rivals have had came first. What they get from now on is not worth a sentence.
+        for rival in &mut self.campaigns {
+            let candidacy = rival.round.candidacy;
+            if candidacy.member.0 == member || candidacy.term > term || rival.round.end.is_some() {
+                continue;
+            }
+            match candidacy.term == term && !candidacy.is_pre_vote {
+                true => rival.finish(world, RoundEnd::Beaten(MemberIndex(member)), found),
+                false => rival.report_refusals(found),
+            }
+            (rival.is_reported, rival.reported_refusers) = (true, rival.round.voters);
+        }
+        if let Some(won) = self.campaign_of(Some(member)) {
+            won.round.finish(world, RoundEnd::Won);
+            won.report_refusals(found);
+            let event = Event::Elected(MemberIndex(member), term, won.round.votes);
+            found.push(Observation::Event(event, Some(won.round.id)));
+        }
+    }
+}
+
+impl Campaign {
+    fn has_news(&self, world: &World) -> bool {
+        self.round.end.is_none()
+            && (self.round.departure(world).is_some()
+                || !self.is_reported && !self.round.has_moving_messages(world))
+    }
+
+    /// Reports a round that its candidate has left, or whose messages have their fates.
+    fn settle(&mut self, world: &World, found: &mut Vec<Observation>) {
+        let (blocked, count) = (self.round.blocked_voters(world), self.round.count());
+        match self.round.departure(world) {
+            Some(end) => self.finish(world, end, found),
+            None if count.votes + blocked.len() < count.needed => {
+                self.finish(world, RoundEnd::NoMajority, found);
+            }
+            None => self.report(blocked, Shortfall::Waiting, found),
+        }
+    }
+
+    fn finish(&mut self, world: &World, end: RoundEnd, found: &mut Vec<Observation>) {
+        self.round.finish(world, end);
+        let shortfall = match end {
+            RoundEnd::AskedAgain if !self.round.late.is_empty() => Shortfall::TooSlow,
+            _ => Shortfall::Lost,
+        };
+        // Another entry says that a candidate has stopped, or who leads instead.
+        if !matches!(end, RoundEnd::NoMajority | RoundEnd::AskedAgain) {
+            self.report_refusals(found);
+        } else if !self.is_reported {
+            let silent = (!self.round.is_lost_by_refusals()).then(|| self.round.silent());
+            self.report(silent.unwrap_or_default(), shortfall, found);
+        }
+    }
+
+    fn report(&mut self, silent: MemberSet, shortfall: Shortfall, found: &mut Vec<Observation>) {
+        self.report_refusals(found);
+        self.is_reported = true;
+        let count = self.round.count();
+        if count.votes < count.needed {
+            let event = Event::TooFewVotes(self.round.candidacy, count, silent, shortfall);
+            found.push(Observation::Event(event, Some(self.round.id)));
+        }
+    }
+
+    fn report_refusals(&mut self, found: &mut Vec<Observation>) {
+        for (voters, reason) in self.round.refusals_by_reason() {
+            let new = voters - self.reported_refusers;
+            let event = Event::Refused(new, self.round.candidacy, reason);
+            found.extend(
+                (!new.is_empty()).then_some(Observation::Event(event, Some(self.round.id))),
+            );
+        }
+        self.reported_refusers = self.reported_refusers | self.round.refusers();
     }
 }
 
@@ -227,127 +289,16 @@ fn describe_leader_decision(
     member: usize,
     decision: Decision,
 ) -> Option<Event> {
-    let name = || member_names(world, [member]);
+    let leader = MemberIndex(member);
     Some(match decision {
-        Decision::QuorumLost { active, voters } => Event::QuorumLost(name(), active, voters),
+        Decision::QuorumLost { active, voters } => Event::QuorumLost(leader, active, voters),
         // A leader that has restarted since its election is a follower already.
         Decision::HigherTerm { from, old, new }
             if leaders.contains(&(member, old, epoch_of(world, member))) =>
         {
-            Event::Deposed(name(), name_of(world, from), new.0)
+            Event::Deposed(leader, MemberIndex(world.member_index(from)?), new)
         }
-        Decision::CommitWaitsForOwnTerm { term, .. } => Event::OldEntryWaits(name(), term.0),
+        Decision::CommitWaitsForOwnTerm { term, .. } => Event::OldEntryWaits(leader, term),
         _ => return None,
     })
-}
-
-fn name_of(world: &World, id: NodeId) -> String {
-    member_names(world, world.member_index(id))
-}
-
-impl Campaign {
-    fn is_overdue(&self, world: &World) -> bool {
-        self.deadline
-            .is_some_and(|deadline| world.now() >= deadline)
-    }
-
-    /// Returns one sentence for each reason for a refusal, and one for the result.
-    fn summarize(&self, world: &World, has_won: bool) -> Vec<Event> {
-        let name = member_names(world, [self.candidate]);
-        let names = |is_named: &dyn Fn(&usize) -> bool| {
-            member_names(world, (0..world.nodes().len()).filter(is_named))
-        };
-        let describe = match self.is_pre_vote {
-            true => describe_pre_vote_refusal,
-            false => describe_refusal,
-        };
-        let sentence = |voters, why| describe(world, voters, name.clone(), self.term, why);
-        let mut events = Vec::new();
-        for (_, why) in &self.refused {
-            let has_same_reason = |voter: &usize| {
-                self.refused.iter().any(|(other, reason)| {
-                    other == voter
-                        && sentence(String::new(), *reason) == sentence(String::new(), *why)
-                })
-            };
-            let event = sentence(names(&has_same_reason), *why);
-            if !events.contains(&event) {
-                events.push(event);
-            }
-        }
-        let candidate = world.node(self.candidate);
-        let voters = candidate
-            .map(|node| node.state().configuration().voters())
-            .unwrap_or_default();
-        let silent = names(&|member| {
-            world
-                .node(*member)
-                .is_some_and(|node| voters.contains(&node.identity().id))
-                && !self.counted.contains(member)
-                && self.refused.iter().all(|(other, _)| other != member)
-        });
-        let (votes, needed) = (self.counted.len(), voters.len() / 2 + 1);
-        if has_won {
-            events.push(Event::Elected(
-                name,
-                self.term.0,
-                names(&|member| self.counted.contains(member)),
-            ));
-        } else if votes < needed {
-            events.push(match (self.is_pre_vote, silent.is_empty()) {
-                (false, true) => Event::NotElected(name, votes, needed),
-                (false, false) => Event::Unanswered(name, votes, needed, silent),
-                (true, true) => Event::PreVoteLost(name, votes, needed),
-                (true, false) => Event::PreVoteUnanswered(name, votes, needed, silent),
-            });
-        }
-        events
-    }
-}
-
-fn describe_refusal(
-    world: &World,
-    voters: String,
-    member: String,
-    Term(term): Term,
-    why: VoteRefusal,
-) -> Event {
-    match why {
-        VoteRefusal::LeaderAlive { leader, .. } => {
-            Event::LeaderAlive(voters, member, name_of(world, leader))
-        }
-        VoteRefusal::AlreadyVoted {
-            vote: NodeId::NONE,
-            leader,
-        } => Event::HasLeader(voters, member, term, name_of(world, leader)),
-        VoteRefusal::AlreadyVoted { vote, .. } => {
-            Event::AlreadyVoted(voters, member, term, name_of(world, vote))
-        }
-        VoteRefusal::StaleLog { candidate, own } if candidate.1 >= own.1 => {
-            Event::LogOlder(voters, member, candidate.0.0)
-        }
-        VoteRefusal::StaleLog { .. } => Event::LogBehind(voters, member),
-        VoteRefusal::OldTerm { .. } => Event::OldTerm(voters, member, term),
-    }
-}
-
-fn describe_pre_vote_refusal(
-    world: &World,
-    voters: String,
-    member: String,
-    Term(term): Term,
-    why: VoteRefusal,
-) -> Event {
-    match why {
-        VoteRefusal::LeaderAlive { leader, .. } => {
-            Event::PreVoteLeaderAlive(voters, member, name_of(world, leader))
-        }
-        VoteRefusal::StaleLog { candidate, own } if candidate.1 >= own.1 => {
-            Event::PreVoteLogOlder(voters, member, candidate.0.0)
-        }
-        VoteRefusal::StaleLog { .. } => Event::PreVoteLogBehind(voters, member),
-        VoteRefusal::AlreadyVoted { .. } | VoteRefusal::OldTerm { .. } => {
-            Event::PreVoteTermTaken(voters, member, term)
-        }
-    }
 }

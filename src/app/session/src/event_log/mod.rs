@@ -7,23 +7,31 @@
 //! 2. Entries are ordered by their start. Only the last [`LOOKBACK_ENTRIES`] can still grow.
 //! 3. Nothing joins an earlier entry across an entry that may have caused it.
 
+mod countdowns;
 mod delivery;
 mod elections;
+mod event;
+mod fault_effect;
 mod observer;
 mod origin;
 mod output;
 mod raft_entries;
+mod round;
 
+pub use countdowns::CountdownStarts;
 pub(crate) use delivery::Delivery;
+pub use event::{Candidacy, Event, Keys, LoggedWrite, Shortfall, VoteCount, WriteKind};
+pub use fault_effect::{FaultEffect, Restored};
 pub(crate) use observer::{Observation, Observer};
 pub(crate) use origin::Origin;
 pub(crate) use output::{Chunk, Output, PendingOutput, PrintedLine, Source, push_line};
+pub use round::{Round, RoundEnd, VoteReason};
 
 use std::sync::Arc;
 
-use crate::{Position, model::EntryRequest, play::narration::Event, view::FaultEvent};
+use crate::{Position, model::EntryRequest, view::FaultEvent};
 use output::Role;
-use units::{List, Micros};
+use units::{List, Micros, Named};
 
 /// The estimated memory that a log may use. Beyond it, the oldest entries are dropped.
 const BYTES_MAX: usize = 16 << 20;
@@ -52,9 +60,9 @@ pub(crate) struct LogEntry {
 #[derive(Clone, Debug)]
 pub(crate) enum Body {
     Output(Output),
-    Fault(Arc<FaultEvent>),
+    Fault(Arc<FaultEvent>, FaultEffect),
     Event {
-        event: Arc<Event>,
+        event: Arc<Named<Event>>,
         revision: Option<u64>,
         /// The positions at which the event happened again.
         repeats: List<Position>,
@@ -67,7 +75,7 @@ impl LogEntry {
             + self.origin.bytes()
             + match &self.body {
                 Body::Output(output) => output.bytes(),
-                Body::Fault(_) => 0,
+                Body::Fault(..) => 0,
                 Body::Event { repeats, .. } => repeats.len() * size_of::<Position>(),
             }
     }
@@ -76,8 +84,8 @@ impl LogEntry {
     fn is_routine(&self) -> bool {
         match &self.body {
             Body::Output(output) => output.role == Role::Renewal && output.end.is_none(),
-            Body::Fault(_) => false,
-            Body::Event { event, .. } => event.may_repeat(),
+            Body::Fault(..) => false,
+            Body::Event { event, .. } => event.claim.may_repeat(),
         }
     }
 
@@ -94,7 +102,7 @@ impl LogEntry {
         self.origin.truncate(here);
         match &mut self.body {
             Body::Output(output) => output.truncate(here),
-            Body::Fault(_) => {}
+            Body::Fault(..) => {}
             Body::Event { repeats, .. } => {
                 repeats.truncate(repeats.partition_point(|at| *at <= here));
             }
@@ -121,16 +129,15 @@ impl EventLog {
     pub(crate) fn push_event(
         &mut self,
         at: Position,
-        event: Event,
+        event: Named<Event>,
         revision: Option<u64>,
         origin: Origin,
     ) {
-        let is_same = |entry: &LogEntry| matches!(&entry.body, Body::Event { event: other, .. } if **other == event);
+        let is_same = |entry: &LogEntry| matches!(&entry.body, Body::Event { event: other, .. } if event.claim.repeats(&other.claim));
         // A failed election causes no output, and only a fault or another event changes its result.
         let can_skip =
             |entry: &LogEntry| entry.is_routine() || matches!(entry.body, Body::Output(_));
-        let earlier = self.find_recent(is_same, can_skip);
-        match earlier.filter(|_| event.may_repeat()) {
+        match self.find_recent(is_same, can_skip) {
             Some(index) => self.change_entry(index, |entry| {
                 if let Body::Event { repeats, .. } = &mut entry.body {
                     repeats.push_back(at);

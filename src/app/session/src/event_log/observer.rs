@@ -3,21 +3,23 @@
 
 use std::sync::Arc;
 
-use super::elections::Elections;
+use super::{
+    CountdownStarts, Event, FaultEffect, Keys, Round, countdowns::Countdowns, elections::Elections,
+};
 use crate::{
     analysis::reachability::can_serve_requests,
     model::EntryRequest,
-    play::narration::Event,
     scene::{Scene, TimelineEvent},
     time::LeaseEvent,
     view::{FaultEvent, RecordKind},
 };
-use sim::{Happened, MembershipState, Node};
-use units::{Index, LeaseId, Micros, NodeId, Term};
+use sim::{DecisionId, Happened, MembershipState, Node};
+use units::{Index, LeaseId, Micros, Names, NodeId, Term};
 
 #[derive(Clone, Debug)]
 pub(crate) enum Observation {
-    Event(Event),
+    /// An event, and the decision that explains it.
+    Event(Event, Option<DecisionId>),
     /// An event that happened to a request, which the input with the index `input` caused.
     RequestEvent {
         event: Event,
@@ -49,7 +51,7 @@ pub(crate) enum Observation {
     Expiry {
         lease: LeaseId,
         request: EntryRequest,
-        keys: String,
+        keys: Keys,
         revision: Option<u64>,
     },
     /// The members or the alarms may have changed.
@@ -58,9 +60,15 @@ pub(crate) enum Observation {
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Observer {
+    /// The number of the first decision that has not been read.
+    next_decision: u64,
     elections: Elections,
-    /// The highest index that any member has committed.
-    pub(super) committed: Index,
+    pub(super) countdowns: Countdowns,
+    /// The index and term of the last entry that any member has committed. That member may have crashed
+    /// before it told anyone.
+    pub(crate) committed: (Index, Term),
+    /// That entry, unless it came in a snapshot. A forced new cluster can have another with its index and term.
+    pub(crate) committed_entry: Option<raft::Entry>,
     /// The highest index that any member has applied.
     pub(super) applied: Index,
     /// The revision that the store had at `applied`.
@@ -71,7 +79,34 @@ pub(crate) struct Observer {
     pub(super) drops: (Micros, Vec<(u64, usize)>),
 }
 
+impl Observer {
+    pub(crate) fn rounds(&self) -> impl Iterator<Item = &Round> {
+        self.elections.rounds()
+    }
+
+    pub(crate) fn countdown_starts(&self, lease: LeaseId) -> CountdownStarts {
+        self.countdowns.starts_of(lease)
+    }
+}
+
 impl Scene {
+    /// Returns the members' names, for a sentence about this moment.
+    pub(crate) fn names(&self) -> Names {
+        let nodes = self.world.nodes();
+        Names {
+            members: nodes
+                .map(|node| (node.identity().id, node.member().name.clone()))
+                .collect(),
+            leases: Vec::new(),
+        }
+    }
+
+    fn has_election_news(&self) -> bool {
+        let last = self.world.decisions().next_back();
+        last.is_some_and(|last| last.number >= self.observer.next_decision)
+            || self.observer.elections.has_news(&self.world)
+    }
+
     pub(super) fn record_observation(&mut self, observation: Observation) {
         self.timeline_events
             .push(TimelineEvent::Observed(observation));
@@ -79,21 +114,31 @@ impl Scene {
 
     /// Reports what the latest step did, before any client hears of it.
     pub(crate) fn observe_cluster(&mut self, happened: Happened) {
-        if self.observer.elections.has_news(&self.world) {
-            for observation in self.observer.elections.take_observations(&self.world) {
+        if self.has_election_news() {
+            let (observer, decisions) = (&mut self.observer, self.world.decisions().rev());
+            let mut new: Vec<_> = decisions
+                .take_while(|record| record.number >= observer.next_decision)
+                .collect();
+            new.reverse();
+            observer.next_decision = new
+                .last()
+                .map_or(observer.next_decision, |last| last.number + 1);
+            observer.countdowns.read_takeovers(&new);
+            for observation in observer.elections.take_observations(&self.world, &new) {
                 self.record_observation(observation);
             }
-            self.observe_dropped_entries();
+            self.observe_dropped_entries(Event::LostInCrash);
             self.observe_quorum();
         }
         if happened == Happened::Something {
+            self.observer.countdowns.read_renewals(&self.world);
             self.observe_applied_entries();
         }
     }
 
     /// Reports what has changed by the end of a step or an input, after any faults that commands injected.
     pub(crate) fn observe_outcome(&mut self) {
-        if self.observer.elections.has_news(&self.world) {
+        if self.has_election_news() {
             self.observe_cluster(Happened::Nothing);
         }
         if let Some(change) = self.observer.elections.take_leader_change(&self.world) {
@@ -120,9 +165,9 @@ impl Scene {
             .removed_nodes()
             .filter(|node| !self.observer.removed.contains(&node.identity().id));
         let names: Vec<String> = new.map(|node| node.member().name.clone()).collect();
-        let events = names
-            .into_iter()
-            .map(|name| TimelineEvent::Fault(FaultEvent::Removed(name), None));
+        let events = names.into_iter().map(|name| {
+            TimelineEvent::Fault(FaultEvent::Removed(name), FaultEffect::default(), None)
+        });
         self.timeline_events.extend(events);
         self.observer.removed = self
             .removed_nodes()
@@ -131,7 +176,7 @@ impl Scene {
     }
 
     /// Reports a fault and its consequences.
-    pub(crate) fn observe_fault(&mut self, fault: FaultEvent) {
+    pub(crate) fn observe_fault(&mut self, fault: FaultEvent, effect: FaultEffect) {
         // Booting from other data directories replaces all members, which is no removal.
         if matches!(fault, FaultEvent::Booted(_)) {
             self.observer.removed = self
@@ -142,12 +187,24 @@ impl Scene {
         // With other data, the cluster's history starts anew.
         if matches!(fault, FaultEvent::Booted(_) | FaultEvent::Forced(_)) {
             let state = self.most_applied_node().map(Node::state);
+            let leases = state.into_iter().flat_map(|state| state.lessor.iter());
+            let leases: Vec<LeaseId> = leases.map(|(id, _)| id).collect();
             (self.observer.applied, self.observer.revision) = state
                 .map(|state| (state.consistent_index(), state.store.revision()))
                 .unwrap_or_default();
+            self.observer.countdowns.reset(leases.into_iter());
         }
-        self.timeline_events.push(TimelineEvent::Fault(fault, None));
-        self.observe_dropped_entries();
+        let loss = match fault {
+            FaultEvent::Machine(..) | FaultEvent::Booted(_) | FaultEvent::Forced(_) => {
+                Event::Erased
+            }
+            // A member that was down loses an entry only to a damaged disk.
+            FaultEvent::Started(_) if effect.stopped.is_empty() => Event::Erased,
+            _ => Event::LostInCrash,
+        };
+        self.timeline_events
+            .push(TimelineEvent::Fault(fault, effect, None));
+        self.observe_dropped_entries(loss);
         self.observe_quorum();
     }
 
@@ -160,7 +217,7 @@ impl Scene {
         let first = self.timeline_events.len();
         let result = act(self);
         for event in self.timeline_events.iter_mut().skip(first) {
-            if let TimelineEvent::Fault(_, cause @ None) = event {
+            if let TimelineEvent::Fault(.., cause @ None) = event {
                 *cause = input;
             }
         }
@@ -175,10 +232,11 @@ impl Scene {
         let lacks_quorum =
             !(0..self.world.nodes().len()).any(|member| can_serve_requests(&self.world, member));
         if std::mem::replace(&mut self.observer.lacks_quorum, lacks_quorum) != lacks_quorum {
-            self.record_observation(Observation::Event(match lacks_quorum {
+            let event = match lacks_quorum {
                 true => Event::MajorityLost,
                 false => Event::MajorityRegained,
-            }));
+            };
+            self.record_observation(Observation::Event(event, None));
         }
     }
 }

@@ -1,8 +1,9 @@
-//! What a log entry belongs to: the input that caused it, and its requests.
+//! What a log entry belongs to: the input that caused it, and its requests or decision.
 
 use crate::{Position, model::EntryRequest, scene::Scene, view::RequestKey};
 use etcd::api::Rpc;
 use forms::ClientRequest;
+use sim::DecisionId;
 use units::{List, Micros};
 
 /// The number of requests that one entry records. A loop can send any number of them.
@@ -13,14 +14,25 @@ pub(crate) struct Origin {
     /// The index of the input that started the command or injected the fault. For an event that happened
     /// to a request, it is the input that started the request's command.
     pub(crate) input: Option<usize>,
+    /// For an event of Raft, the decision that it reports, or that started its round of votes.
+    pub(crate) decision: Option<DecisionId>,
     /// Each request, with the position at which it joined the entry.
     requests: List<(Position, EntryRequest)>,
 }
 
 impl Origin {
     pub(crate) fn of_input(input: Option<usize>) -> Self {
-        let requests = List::new();
-        Self { input, requests }
+        Self {
+            input,
+            ..Self::default()
+        }
+    }
+
+    pub(crate) fn of_decision(decision: Option<DecisionId>) -> Self {
+        Self {
+            decision,
+            ..Self::default()
+        }
     }
 
     pub(crate) fn of_request(at: Position, request: EntryRequest, input: Option<usize>) -> Self {
@@ -44,7 +56,10 @@ impl Origin {
     /// Returns the requests that had joined the entry by `here`, oldest first.
     pub(crate) fn requests_up_to(&self, here: Position) -> impl Iterator<Item = EntryRequest> {
         let known = self.requests.iter().take_while(move |(at, _)| *at <= here);
-        known.map(|(_, request)| *request)
+        known.map(|(at, request)| EntryRequest {
+            reported: at.stamp.time,
+            ..*request
+        })
     }
 
     pub(super) fn truncate(&mut self, here: Position) {

@@ -1,20 +1,22 @@
 //! The part of the [`Observer`] that follows Raft entries as they are committed, applied or dropped.
 
-use super::{Observation, Observer};
+use super::{Event, Keys, LoggedWrite, Observation, Observer, WriteKind};
 use crate::{
     analysis::{MemberLog, newest_state},
     model::EntryRequest,
-    play::narration::{Event, describe_write, member_names, shorten},
     scene::{Scene, TimelineEvent},
     time::LeaseEvent,
     view::{RecordKind, RequestKey},
 };
+use bytes::Bytes;
 use etcd::{
     State,
+    api::Request,
     record::{Act, InternalRequest},
 };
+use forms::ClientRequest;
 use sim::{Node, Owner, Trail};
-use units::{Index, LeaseId};
+use units::{Index, LeaseId, MemberIndex};
 
 /// The number of an expired lease's keys that are named.
 const NAMED_KEYS_MAX: usize = 40;
@@ -23,7 +25,7 @@ const NAMED_KEYS_MAX: usize = 40;
 const DROPS_MAX: usize = 8;
 
 impl Scene {
-    pub(super) fn observe_commits(&mut self) {
+    pub(crate) fn observe_commits(&mut self) {
         let running = self
             .world
             .nodes()
@@ -31,7 +33,7 @@ impl Scene {
         let Some((committed, node)) = running.max_by_key(|(index, _)| *index) else {
             return;
         };
-        for index in (self.observer.committed.0 + 1..=committed.0).map(Index) {
+        for index in (self.observer.committed.0.0 + 1..=committed.0).map(Index) {
             if let Some(entry) = MemberLog::new(node).get(index) {
                 let (term, kind) = (entry.term, RecordKind::of(entry));
                 self.timeline_events
@@ -42,7 +44,28 @@ impl Scene {
                     }));
             }
         }
-        self.observer.committed = self.observer.committed.max(committed);
+        if committed > self.observer.committed.0 {
+            let term = MemberLog::new(node).term_at(committed);
+            self.observer.committed = (committed, term.unwrap_or_default());
+            self.observer.committed_entry = MemberLog::new(node).get(committed).cloned();
+        }
+    }
+
+    /// Identifies a client's write by its command and key.
+    pub(crate) fn logged_write(&self, trail: &Trail) -> Option<LoggedWrite> {
+        let exchange = self.exchanges.get(&(trail.owner.0, trail.call))?;
+        // The commands of one line reuse call numbers.
+        let exchange = Some(exchange).filter(|exchange| exchange.sent_at <= trail.named)?;
+        let kind = match &exchange.request {
+            ClientRequest::Call(Request::Put(put)) => WriteKind::Put(put.key.clone()),
+            ClientRequest::Call(Request::DeleteRange(range)) => {
+                WriteKind::Delete(range.key.clone())
+            }
+            ClientRequest::Call(Request::Txn(_)) => WriteKind::Txn,
+            _ => return None,
+        };
+        let request = trail.request;
+        Some(LoggedWrite { request, kind })
     }
 
     fn request_event(&self, trail: &Trail, event: Event) -> Observation {
@@ -83,13 +106,14 @@ impl Scene {
                 .store
                 .changes_in_revision_range(revision..=revision)
                 .next()?;
-            let verb = if change.is_tombstone() { "del" } else { "put" };
-            Some(shorten(&format!(
-                "{verb} {}",
-                String::from_utf8_lossy(change.key())
-            )))
+            let (key, request) = (Bytes::copy_from_slice(change.key()), trail.request);
+            let kind = match change.is_tombstone() {
+                true => WriteKind::Delete(key),
+                false => WriteKind::Put(key),
+            };
+            Some(LoggedWrite { request, kind })
         };
-        let write = describe_write(self, trail).or_else(first_key)?;
+        let write = self.logged_write(trail).or_else(first_key)?;
         Some(self.request_event(trail, Event::CommittedLate(write)))
     }
 
@@ -141,6 +165,23 @@ impl Scene {
         drop(revisions);
         (self.observer.applied, self.observer.revision) =
             (state.consistent_index(), state.store.revision());
+        // A leader proposes a revoke again if the first takes long, and the second finds no lease.
+        let (countdowns, now) = (&mut self.observer.countdowns, self.world.now());
+        found.retain(|observation| {
+            match observation {
+                Observation::Expiry {
+                    lease,
+                    revision: None,
+                    ..
+                } if !countdowns.contains(*lease) => return false,
+                Observation::Lease(lease, LeaseEvent::Granted) => countdowns.add_grant(*lease, now),
+                Observation::Expiry { lease, .. } | Observation::Lease(lease, _) => {
+                    countdowns.remove(*lease);
+                }
+                _ => {}
+            }
+            true
+        });
         let is_reconfigured = found
             .iter()
             .any(|observation| matches!(observation, Observation::Reconfigured));
@@ -180,11 +221,10 @@ impl Scene {
                 let changes = revision.into_iter().flat_map(|revision| {
                     state.store.changes_in_revision_range(revision..=revision)
                 });
-                let keys: Vec<_> = changes
+                let keys = changes
                     .take(NAMED_KEYS_MAX)
-                    .map(|change| String::from_utf8_lossy(change.key()).into_owned())
-                    .collect();
-                let (lease, keys) = (LeaseId(revoke.id), shorten(&keys.join(", ")));
+                    .map(|change| Bytes::copy_from_slice(change.key()));
+                let (lease, keys) = (LeaseId(revoke.id), Keys(keys.collect()));
                 Observation::Expiry {
                     lease,
                     request: of_entry(),
@@ -210,7 +250,8 @@ impl Scene {
         })
     }
 
-    pub(super) fn observe_dropped_entries(&mut self) {
+    /// `loss` makes the event for an entry that no leader has overwritten.
+    pub(super) fn observe_dropped_entries(&mut self, loss: fn(MemberIndex, LoggedWrite) -> Event) {
         let now = self.world.now();
         if self.observer.drops.0 != now {
             self.observer.drops = (now, Vec::new());
@@ -228,15 +269,13 @@ impl Scene {
                 .drops
                 .1
                 .push((dropped.request, dropped.member));
-            let member = member_names(&self.world, [dropped.member]);
+            let member = MemberIndex(dropped.member);
             if let Some(trail) = self.world.trail(dropped.request)
-                && let Some(write) = describe_write(self, trail)
+                && let Some(write) = self.logged_write(trail)
             {
                 let event = match dropped.by {
-                    Some(by) => {
-                        Event::Discarded(member, write, member_names(&self.world, [by.leader]))
-                    }
-                    None => Event::LostInCrash(member, write),
+                    Some(by) => Event::Discarded(member, write, MemberIndex(by.leader)),
+                    None => loss(member, write),
                 };
                 self.record_observation(self.request_event(trail, event));
             }

@@ -3,6 +3,7 @@
 use crate::terminal::shell::{KUBEADM_SETUP_SHELL, SETUP_SHELL};
 use crate::{
     Input, Refusal, commands,
+    event_log::FaultEffect,
     scene::{CLOSED_TRANSCRIPTS_MAX, Scene},
     terminal::{shell::QueuedCommand, transcript::Transcript},
     view::{FaultEvent, LineKind, ShellKind, ShellState},
@@ -197,6 +198,9 @@ impl Scene {
             .world
             .nodes()
             .any(|node| node.has_machine_fault(self.world.now()));
+        // A leader can commit and crash in one step.
+        self.observe_commits();
+        let before = self.world.clone();
         for fault in faults {
             self.world
                 .fault(fault)
@@ -204,9 +208,9 @@ impl Scene {
         }
         let event = commands::fault_event(faults, &self.world, had_machine_faults);
         let exits = self.take_exit_events();
-        let others = exits.into_iter().filter(|candidate| *candidate != event);
-        for event in Some(event.clone()).into_iter().chain(others) {
-            self.announce_fault_event(event);
+        self.announce_fault(event.clone(), FaultEffect::of(faults, &before, &self.world));
+        for exit in exits.into_iter().filter(|exit| *exit != event) {
+            self.announce_fault_event(exit);
         }
         Ok(())
     }
@@ -238,6 +242,10 @@ impl Scene {
 
     /// Adds a fault event to every shell's transcript and to the timeline.
     pub(crate) fn announce_fault_event(&mut self, event: FaultEvent) {
+        self.announce_fault(event, FaultEffect::default());
+    }
+
+    fn announce_fault(&mut self, event: FaultEvent, effect: FaultEffect) {
         let now = self.world.now();
         // The disk faults that set up a challenge are for the user to find.
         let is_setup = now < crate::task::START_TIME
@@ -250,7 +258,7 @@ impl Scene {
                 .transcript
                 .push_fault_event(now, &event);
         }
-        self.add_fault_to_timeline(event);
+        self.add_fault_to_timeline(event, effect);
     }
 
     fn fault_error(&self, reason: FaultError) -> Refusal {

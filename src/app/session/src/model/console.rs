@@ -5,12 +5,11 @@ use std::sync::Arc;
 use bytes::Bytes;
 use etcd::api::Rpc;
 
-use super::{JobKind, ParsedCommand};
-use units::Micros;
+use super::{Event, JobKind, ParsedCommand};
+use units::{Micros, Named};
 
 use crate::{
     Position,
-    play::narration::Event,
     view::{CommandOutcome, FaultEvent, Line, RequestKey},
 };
 
@@ -82,7 +81,16 @@ pub enum EntryContent {
     Output(Box<CommandOutput>),
     Fault(Arc<FaultEvent>),
     /// An event, and how often it happened.
-    Event(Arc<Event>, usize),
+    Event(Arc<Named<Event>>, usize),
+}
+
+impl EntryContent {
+    pub fn event(&self) -> Option<&Event> {
+        match self {
+            Self::Event(event, _) => Some(&event.claim),
+            Self::Output(_) | Self::Fault(_) => None,
+        }
+    }
 }
 
 /// A command with its first output, or output that it printed after another entry.
@@ -153,6 +161,8 @@ pub struct EntryRequest {
     /// When it was sent. For a watch event, when a member received the write. For the end of a stream, when
     /// the client heard of it.
     pub since: Micros,
+    /// When it joined its entry. For a watch event or a log entry, that is when it had its outcome.
+    pub reported: Micros,
     pub ends_stream: bool,
     /// `None` for a request that etcd made itself, or that is no longer stored.
     pub rpc: Option<Rpc>,
@@ -163,6 +173,7 @@ impl EntryRequest {
         Self {
             key,
             since,
+            reported: since,
             ends_stream: false,
             rpc: None,
         }

@@ -6,6 +6,10 @@ mod marks;
 mod store;
 
 pub use crate::analysis::comparisons::has_written;
+pub use crate::event_log::{
+    Candidacy, CountdownStarts, Event, FaultEffect, Keys, LoggedWrite, Restored, Round, RoundEnd,
+    Shortfall, VoteCount, VoteReason, WriteKind,
+};
 pub use ::shell::{FlagUse, Invocation, ParsedCommand, Program};
 pub use console::{
     CommandOutput, Comparison, Console, ConsoleEntry, ConsoleQuery, EntryContent, EntryRequest,

@@ -8,8 +8,7 @@ use std::sync::Arc;
 
 use super::{Position, ReplayTarget};
 use crate::{
-    event_log::{Body, Delivery, EventLog, Observation, Origin, PendingOutput, Source},
-    play::narration::Event,
+    event_log::{Body, Delivery, Event, EventLog, Observation, Origin, PendingOutput, Source},
     scene::{CommandRecord, Scene, TimelineEvent},
     view::{FaultEvent, Landmark, RecordKind},
 };
@@ -153,10 +152,13 @@ impl Chronicle {
                 TimelineEvent::Command(typed) => {
                     self.commands.push_back(CommandStart { at, typed });
                 }
-                TimelineEvent::Fault(what, input) => {
+                TimelineEvent::Fault(what, effect, input) => {
                     let what = Arc::new(what);
-                    self.log
-                        .push(at, Body::Fault(Arc::clone(&what)), Origin::of_input(input));
+                    self.log.push(
+                        at,
+                        Body::Fault(Arc::clone(&what), effect),
+                        Origin::of_input(input),
+                    );
                     self.faults.push_back(FaultRecord { at, what });
                 }
                 TimelineEvent::CreatedId(run, id) => {
@@ -181,7 +183,7 @@ impl Chronicle {
                     pending.get_or_insert_with(|| begin(source)).end = Some(summary);
                 }
                 TimelineEvent::Delivered(next) => delivery = next,
-                TimelineEvent::Observed(observation) => self.record_observation(at, observation),
+                TimelineEvent::Observed(observation) => self.record_observation(scene, observation),
             }
         }
         if let Some(done) = pending {
@@ -193,16 +195,28 @@ impl Chronicle {
         }
     }
 
-    fn record_observation(&mut self, at: Position, observation: Observation) {
+    fn record_observation(&mut self, scene: &Scene, observation: Observation) {
+        let at = scene.position();
         match observation {
-            Observation::Event(event) => self.log.push_event(at, event, None, Origin::default()),
+            Observation::Event(event, decision) => {
+                self.log.push_event(
+                    at,
+                    scene.names().name(event),
+                    None,
+                    Origin::of_decision(decision),
+                );
+            }
             Observation::RequestEvent {
                 event,
                 request,
                 input,
             } => {
-                self.log
-                    .push_event(at, event, None, Origin::of_request(at, request, input));
+                self.log.push_event(
+                    at,
+                    scene.names().name(event),
+                    None,
+                    Origin::of_request(at, request, input),
+                );
             }
             Observation::Lease(lease, what) => self.record_lease_event(at, lease, what),
             Observation::Expiry {
@@ -212,10 +226,8 @@ impl Chronicle {
                 revision,
             } => {
                 self.record_lease_event(at, lease, LeaseEvent::Expired);
-                let event = match revision {
-                    Some(_) => Event::LeaseExpired(self.lease_letter(lease), keys),
-                    None => Event::EmptyLeaseExpired(self.lease_letter(lease)),
-                };
+                let mut event = scene.names().name(Event::LeaseExpired(lease, keys));
+                event.names.leases.push((lease, self.lease_letter(lease)));
                 let origin = Origin::of_request(at, request, None);
                 self.log.push_event(at, event, revision, origin);
             }

@@ -2,26 +2,87 @@
 
 use etcd::api::{Request, TxnRequest, TxnResponse};
 use forms::ClientRequest;
-use sim::{World, facts::Fact};
-use units::{LeaseId, Micros};
+use sim::{DecisionId, World, facts::Fact};
+use units::{Index, LeaseId, Micros, Names, Term};
 
-use super::{BranchReplay, LeaseEvent, Position, Replay, ReplayTarget};
+use super::{Branch, BranchReplay, Position, Replay, ReplayTarget};
 use crate::{
     Session,
     analysis::{TraceTarget, comparisons::comparisons_of, write_outcome::write_outcome},
-    model::{Comparison, EntryRequest},
+    model::{Comparison, CountdownStarts, EntryRequest, Round},
     scene::Scene,
     view::{RequestKey, WriteOutcome},
 };
 
-/// The state of a replay after one event or input.
+/// The number of keyframes through which [`Session::search_back`] looks. An idle cluster of three takes at least
+/// half an hour for them.
+const SEARCHED_KEYFRAMES_MAX: usize = 32;
+
+/// A copy of a session's past that moves toward the playhead, one event or input at a time.
 #[derive(Debug)]
-pub struct ReplayedStep<'a> {
-    scene: &'a Scene,
+pub struct FactReplay<'a> {
+    branch: &'a Branch,
+    end: Position,
+    scene: Scene,
+    /// What happened in the latest step.
     pub facts: Vec<Fact>,
 }
 
-impl ReplayedStep<'_> {
+impl<'a> FactReplay<'a> {
+    fn new(branch: &'a Branch, scene: &Scene, end: Position) -> Self {
+        let mut scene = scene.clone();
+        scene.world.record_facts();
+        let facts = Vec::new();
+        Self {
+            branch,
+            end,
+            scene,
+            facts,
+        }
+    }
+
+    const fn replay(&mut self) -> BranchReplay<'_> {
+        BranchReplay::new(&mut self.scene, self.branch, ReplayTarget::At(self.end))
+    }
+
+    /// Replays one event or input. Returns `false` at the playhead.
+    pub fn step(&mut self) -> bool {
+        let mut replay = self.replay();
+        let has_stepped = replay.step().is_some();
+        replay.discard_output();
+        self.facts = self.scene.world.take_facts();
+        has_stepped
+    }
+
+    /// Returns the time of the next step, or `None` at the playhead.
+    pub fn next_time(&mut self) -> Option<Micros> {
+        let mut replay = self.replay();
+        match replay.is_event_next() {
+            true => replay.scene.world.next_event_at(),
+            false => Some(replay.next_entry()?.stamp.time),
+        }
+    }
+
+    /// Passes over the steps before `time`. Returns whether there were any.
+    pub fn skip_to(&mut self, time: Micros) -> bool {
+        let (start, before) = (
+            self.position(),
+            time.min(self.end.stamp.time).since(Micros(1)),
+        );
+        if self.next_time().is_none_or(|next| next > before) {
+            return false;
+        }
+        let keyframe = self.branch.keyframes.at_or_before_time(before);
+        if keyframe.at > start {
+            self.scene = Scene::clone(&keyframe.scene);
+        }
+        self.scene.world.stop_recording_facts();
+        BranchReplay::new(&mut self.scene, self.branch, ReplayTarget::Time(before)).finish();
+        self.scene.world.record_facts();
+        self.facts.clear();
+        true
+    }
+
     pub fn world(&self) -> &World {
         self.scene.world()
     }
@@ -30,9 +91,27 @@ impl ReplayedStep<'_> {
         self.scene.position()
     }
 
+    pub fn names(&self) -> Names {
+        self.scene.names()
+    }
+
+    /// Returns each member's latest round of votes, and those that the latest step has replaced.
+    pub fn rounds(&self) -> impl Iterator<Item = &Round> {
+        self.scene.observer.rounds()
+    }
+
+    /// Returns the index and term of the last entry that any member has committed.
+    pub const fn last_committed(&self) -> (Index, Term) {
+        self.scene.observer.committed
+    }
+
+    pub fn countdown_starts(&self, lease: LeaseId) -> CountdownStarts {
+        self.scene.observer.countdown_starts(lease)
+    }
+
     /// Returns the comparisons of a transaction that was just answered, with the values that they found.
     pub fn comparisons(&self, request: &TxnRequest, response: &TxnResponse) -> Vec<Comparison> {
-        comparisons_of(self.scene, request, response).unwrap_or_default()
+        comparisons_of(&self.scene, request, response).unwrap_or_default()
     }
 
     /// Returns the latest renewal of `lease` that a client has sent, if it has had no response.
@@ -48,28 +127,51 @@ impl ReplayedStep<'_> {
 }
 
 impl Session {
-    /// Calls `visit` with the state just before the time `from`, and then after each step up to the
-    /// playhead, until it returns `false`. A `from` that the history no longer has is moved to its start.
-    pub fn replay_facts(&self, from: Micros, visit: &mut dyn FnMut(ReplayedStep<'_>) -> bool) {
+    /// Starts a replay just before the time `from`, or else at the start of the stored history.
+    pub fn replay_facts(&self, from: Micros) -> FactReplay<'_> {
         let branch = &self.branches[self.current_branch];
-        let before = from.min(self.now()).since(Micros(1));
-        let mut scene = branch
-            .keyframes
-            .at_or_before_time(before)
-            .scene
-            .as_ref()
-            .clone();
-        if before > scene.world.now() {
-            BranchReplay::new(&mut scene, branch, ReplayTarget::Time(before)).finish();
-        }
-        scene.world.record_facts();
-        let mut replay = BranchReplay::new(&mut scene, branch, ReplayTarget::At(self.position()));
-        loop {
-            let (facts, scene) = (replay.scene.world.take_facts(), &*replay.scene);
-            if !visit(ReplayedStep { scene, facts }) || replay.step().is_none() {
-                return;
-            }
-        }
+        let mut replay = FactReplay::new(branch, &branch.keyframes.first().scene, self.position());
+        replay.skip_to(from);
+        replay
+    }
+
+    /// Returns what `find` finds in the steps up to the time `until`, newest first. Only as much is replayed as
+    /// the caller consumes.
+    pub fn search_back<'a, T: 'a>(
+        &'a self,
+        until: Micros,
+        find: &'a dyn Fn(&FactReplay<'_>) -> Option<T>,
+    ) -> impl Iterator<Item = T> + 'a {
+        let (branch, here) = (&self.branches[self.current_branch], self.position());
+        let last = branch.keyframes.at_or_before_time(until);
+        let last = if last.at > here {
+            branch.keyframes.at_or_before(here)
+        } else {
+            last
+        };
+        let stretches = std::iter::successors(Some((last, here)), |(later, _)| {
+            Some((branch.keyframes.last_before(later.at)?, later.at))
+        });
+        stretches
+            .take(SEARCHED_KEYFRAMES_MAX)
+            .flat_map(move |(keyframe, end)| {
+                let (mut replay, mut found) =
+                    (FactReplay::new(branch, &keyframe.scene, end), Vec::new());
+                while replay.step() && replay.world().now() <= until {
+                    found.extend(find(&replay));
+                }
+                found.into_iter().rev()
+            })
+    }
+
+    /// Returns the members' names at the playhead.
+    pub fn names(&self) -> Names {
+        self.scene.names()
+    }
+
+    /// Returns the decision that a console entry reports, or that started its round of votes.
+    pub fn decision_of_entry(&self, id: u64) -> Option<DecisionId> {
+        self.event_log().entry_with_id(id)?.origin.decision
     }
 
     /// Whether a call, a log entry or the latest exchange on a stream is still under way.
@@ -77,18 +179,21 @@ impl Session {
         TraceTarget::for_request(&self.scene, key).is_some_and(|target| !target.is_finished)
     }
 
-    /// Returns a call, a log entry, or the latest exchange on a stream, with the time of its latest response.
-    pub fn latest_exchange(&self, key: RequestKey) -> Option<(EntryRequest, Micros)> {
+    /// Returns a call, a log entry, or the latest exchange on a stream.
+    pub fn latest_exchange(&self, key: RequestKey) -> Option<EntryRequest> {
         let target = TraceTarget::for_request(&self.scene, key)?;
         let (RequestKey::Call(run, number) | RequestKey::Event(run, number, _)) = key else {
-            return Some((EntryRequest::new(key, target.start_time), target.start_time));
+            return Some(EntryRequest::new(key, target.start_time));
         };
         let mut request = self.scene.entry_request((run, number), target.start_time);
         if let Some(revision) = target.event {
+            let responded_at = self.scene.exchanges.get(&(run, number))?.responded_at;
             request.key = RequestKey::Event(run, number, revision);
+            request.reported = responded_at
+                .filter(|_| target.is_finished)
+                .unwrap_or(self.now());
         }
-        let responded_at = self.scene.exchanges.get(&(run, number))?.responded_at;
-        Some((request, responded_at.unwrap_or(self.now())))
+        Some(request)
     }
 
     /// Returns the calls of the command with this run ID that are still stored.
@@ -109,23 +214,24 @@ impl Session {
         Some(write_outcome(&self.scene, self.world().trail(request)?))
     }
 
-    /// Returns the times before `until` at which the cluster's leader changed, latest first.
-    pub fn leader_changes_before(&self, until: Micros) -> impl Iterator<Item = Micros> {
+    /// Returns the times of the faults between two times, latest first.
+    pub fn fault_times(&self, from: Micros, until: Micros) -> impl Iterator<Item = Micros> {
+        let faults = self.branches[self.current_branch].chronicle.faults.iter();
+        let times = faults.rev().map(|fault| fault.at.stamp.time);
+        times
+            .skip_while(move |time| *time > until)
+            .take_while(move |time| *time >= from)
+    }
+
+    /// Returns the times of the changes of the cluster's leader between two times, latest first.
+    pub fn leader_change_times(&self, from: Micros, until: Micros) -> impl Iterator<Item = Micros> {
         let changes = self.branches[self.current_branch]
             .chronicle
             .elections
             .iter();
         let times = changes.rev().map(|change| change.at.stamp.time);
-        times.skip_while(move |time| *time >= until)
-    }
-
-    /// Returns the latest time before `until` at which `lease` was granted.
-    pub fn grant_time(&self, lease: LeaseId, until: Micros) -> Option<Micros> {
-        let records = self.branches[self.current_branch].chronicle.leases.iter();
-        let grants =
-            records.filter(|record| (record.lease, record.what) == (lease, LeaseEvent::Granted));
-        grants
-            .map(|grant| grant.at.stamp.time)
-            .rfind(|time| *time < until)
+        times
+            .skip_while(move |time| *time > until)
+            .take_while(move |time| *time >= from)
     }
 }

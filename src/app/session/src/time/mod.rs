@@ -23,7 +23,7 @@ mod undo;
 pub(super) use branch::{Branch, COMMITS_MAX, Fork, INPUTS_MAX};
 pub(super) use chronicle::{Chronicle, CommandStart, CommitRecord, LeaseEvent, partition_point};
 pub use demonstration::{Demonstration, DemonstrationStep};
-pub use facts::ReplayedStep;
+pub use facts::FactReplay;
 pub use position::Position;
 pub use rebase::{Pairing, Rebase, RebaseError, SkipReason, SkippedInput, find_generated_ids};
 pub(crate) use rebase::{ids_in_inputs, replace_ids_in_input};

@@ -46,6 +46,8 @@ pub struct WriteOutcome {
     /// The names of the members that hold the entry uncommitted or have dropped it. Empty once the
     /// write is applied.
     pub held_by: Vec<String>,
+    /// Whether the write is open, but on disk at every member that can be elected.
+    pub is_safe: bool,
     /// The current status of the write.
     pub outcome: WriteStatus,
 }

@@ -124,15 +124,15 @@ sentences! { TimeoutReason<'_>:
         "{member} had no leader.",
         "{member} 当时没有 Leader。";
     Self(Waiting::Forwarded { member, leader }) => [member, leader]
-        "{member} forwarded the request to {leader}, which did not respond.",
-        "{member} 已将请求转发给 {leader}，但没有收到响应。";
+        "{member} had forwarded the request to {leader}, and had no result in time.",
+        "{member} 已将请求转发给 {leader}，但没有及时得到结果。";
     Self(Waiting::NextRound { member }) => [member]
         "This read was queued on {member} behind an earlier read that was still waiting for its \
          read index.",
         "该读请求在 {member} 上排队：前一个读请求仍在等待 ReadIndex 响应。";
     Self(Waiting::ReadIndex { leader }) => [leader]
-        "The read needed a read index from the leader, {leader}, but got no response.",
-        "读请求需要先向 Leader {leader} 获取读索引，但没有收到响应。";
+        "When its time ran out, the read was waiting for a read index from {leader}.",
+        "超时的那一刻，读请求正在等 {leader} 的读索引。";
     Self(Waiting::OwnTerm { leader, term }) => [leader, term]
         "{leader} couldn't serve the read because it had not yet committed an entry in its current \
          term ({term}).",
@@ -161,7 +161,7 @@ sentences! { OutcomeExplanation<'_>:
     Self(Write { outcome: WriteStatus::Open, entry: None, asked, .. }) => [asked = short_command_label(asked)]
         "`{asked}` is on its way to the leader.",
         "`{asked}` 正在发往 Leader。";
-    Self(Write { outcome: WriteStatus::Open, entry, asked, held_by }) =>
+    Self(Write { outcome: WriteStatus::Open, entry, asked, held_by, .. }) =>
         [asked = short_command_label(asked), place = EntryPosition(*entry), held = StoredOn(held_by)]
         "`{asked}` is {place}, stored on {held}, and may still be committed or overwritten.",
         "`{asked}` 是{place}，{held}，之后可能被提交，也可能被覆盖。";
@@ -181,7 +181,7 @@ sentences! { OutcomeExplanation<'_>:
     ]
         "`{asked}` is {place}{made||, revision {revision}}.",
         "`{asked}` 是{place}{made||，revision {revision}}。";
-    Self(Write { outcome: WriteStatus::Lost { .. }, entry, asked, held_by }) =>
+    Self(Write { outcome: WriteStatus::Lost { .. }, entry, asked, held_by, .. }) =>
         [asked = short_command_label(asked), place = EntryPosition(*entry), held = StoredOn(held_by)]
         "`{asked}` was {place}, stored on {held}, until a crash or disk failure erased it.",
         "`{asked}` 是{place}，{held}，已因进程崩溃或磁盘故障丢失。";

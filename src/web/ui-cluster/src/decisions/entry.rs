@@ -8,28 +8,22 @@ use session::{Seek, view::Cluster};
 use sim::DecisionRecord;
 use ui_base::{drawing::formatting::format_seconds, i18n::Strings, platform::browser};
 use ui_host::host::Host;
-use units::{NodeId, Say as _, Speech};
+use units::{Names, Say as _};
 
-/// Returns a function that maps a member ID to its name, or to the formatted ID if the member is
-/// unknown.
-pub fn member_name_lookup(view: &Cluster) -> impl Fn(NodeId) -> String {
-    let known: Vec<(NodeId, String)> = view
-        .members
-        .iter()
-        .map(|member| (member.id, member.name.clone()))
-        .collect();
-    move |id| {
-        let found = known.iter().find(|(known, _)| *known == id);
-        found.map_or_else(|| id.to_string(), |(_, name)| name.clone())
+pub fn member_names(view: &Cluster) -> Names {
+    let members = view.members.iter();
+    Names {
+        members: members
+            .map(|member| (member.id, member.name.clone()))
+            .collect(),
+        leases: Vec::new(),
     }
 }
 
 /// Describes a decision that a member made, such as rejecting a vote, in one localized sentence.
 pub fn decision_text(record: &DecisionRecord, view: &Cluster, strings: &Strings) -> String {
-    record.decision.say(Speech {
-        member: &member_name_lookup(view),
-        ..strings.language.speech()
-    })
+    let names = member_names(view);
+    record.decision.say(names.speech(strings.language.speech()))
 }
 
 /// Returns the etcd file and function that make the decision, such as `raft.go · Step`.

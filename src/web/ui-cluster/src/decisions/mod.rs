@@ -7,7 +7,7 @@ mod entry;
 mod menu;
 
 pub use entry::{
-    decision_text, etcd_source_location, member_name_lookup, render_decision_row,
+    decision_text, etcd_source_location, member_names, render_decision_row,
     render_decision_with_etcd_source,
 };
 pub use menu::{render_recent_member_decisions, render_sender_and_receiver_decisions};

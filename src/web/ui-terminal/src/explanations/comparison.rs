@@ -12,6 +12,7 @@ use super::{
     slices::{Running, use_task},
 };
 use crate::i18n::TerminalStrings as _;
+use explanation::explain_failure;
 use session::RebaseError;
 use ui_base::{
     command::{ExplanationPath, UiCommand},
@@ -21,7 +22,7 @@ use ui_base::{
 };
 use ui_host::PanelProps;
 use units::Say as _;
-use what_if::{Crashes, Replay, Timings};
+use what_if::{Cause, Crashes, Replay, Timings};
 
 /// The number of characters of a change that its branch's name has.
 const NAME_CHARS_MAX: usize = 60;
@@ -122,8 +123,13 @@ pub(super) fn ComparisonView(
         Some((resolve(finished?.session(), &inner)?.explanation, inner))
     });
     let failure = use_memo(key, |_| {
-        let entry = comparison.as_ref().as_ref()?.first_new_failure()?;
-        Some(resolve(finished?.session(), &ExplanationPath::of_entry(entry))?.explanation)
+        let (command, entry) = comparison.as_ref().as_ref()?.failure()?;
+        let explanation = explain_failure(finished?.session(), entry)?;
+        Some(
+            explanation
+                .names
+                .name(Cause(command.clone(), explanation.answer)),
+        )
     });
     let open = {
         let (host, path) = (host.clone(), path.clone());
@@ -163,8 +169,8 @@ pub(super) fn ComparisonView(
                 }
                 if let Some(comparison) = comparison.as_ref().clone().filter(|_| path.in_replay.is_none()) {
                     <div class="comparison__result">
-                        <h3>for effect in &comparison.effects { <span>{ render_prose(&effect.say(speech)) }{ " " }</span> }</h3>
-                        if let Some(failure) = failure.as_ref().as_ref().filter(|_| explained.is_none()) { <p>{ render_prose(&failure.answer.say(speech)) }</p> }
+                        <h3>for effect in &comparison.effects { <span>{ render_prose(&effect.say(comparison.names.speech(speech))) }{ " " }</span> }</h3>
+                        if let Some(failure) = failure.as_ref().as_ref().filter(|_| explained.is_none()) { <p>{ render_prose(&failure.say(speech)) }</p> }
                         if let Some(table) = &comparison.keys { { render_keys(table, words) } }
                         <Differences {comparison} {words} on_explain={open.reform(ExplanationPath::of_entry)} />
                         <p class="sequence__note">{ strings.chance_note }</p>

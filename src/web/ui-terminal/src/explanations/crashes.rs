@@ -47,7 +47,8 @@ fn render_cell(
         .iter()
         .find(|(survival, _)| *survival == result.survival)
         .map(|(_, tone)| *tone);
-    let change = Change::Crash(crashes.leader().to_owned(), crash.step).say(speech);
+    let change = Change::Crash(crashes.leader().claim, crash.step)
+        .say(crashes.leader().names.speech(speech));
     let cell = html! {
         <button type="button" class="crash" data-tone={tone} title={change} onclick={on_choose.reform(move |_| index)}>
             if let Some(when) = when { <small>{ when }</small>{ " " } }
@@ -63,9 +64,10 @@ pub(super) fn crash_column(
     on_choose: &Callback<usize>,
 ) -> Column {
     let (strings, all) = (words.what_if(), crashes.crashes().iter().enumerate());
+    let leader = crashes.leader().to_string();
     Column {
-        answer: (strings.crash_summary)(crashes.leader()),
-        heading: (strings.crash_column)(crashes.leader()),
+        answer: (strings.crash_summary)(&leader),
+        heading: (strings.crash_column)(&leader),
         cells: all
             .filter_map(|crash| render_cell(crashes, crash, words, on_choose))
             .collect(),

@@ -11,7 +11,7 @@ use ui_base::{
     drawing::{formatting::format_minutes_seconds, prose::render_prose},
     i18n::Strings,
 };
-use units::Say as _;
+use units::{Names, Say as _};
 use what_if::{Comparison, Difference, Item, Note, Row, Title};
 
 /// The number of rows that are shown at first, and of unchanged items that one fold lists.
@@ -90,19 +90,28 @@ fn render_lines(item: &Item, other: Option<&Item>, words: &Strings) -> Html {
     }
 }
 
-fn render_difference(difference: &Difference, words: &Strings, on_explain: &Callback<u64>) -> Html {
+fn render_difference(
+    difference: &Difference,
+    names: &Names,
+    words: &Strings,
+    on_explain: &Callback<u64>,
+) -> Html {
     let (strings, Difference { old, new, .. }) = (words.what_if(), difference);
     let is_command = |item: &Item| matches!(item.title, Title::Command(_));
     let shared = new
         .as_ref()
         .filter(|new| !difference.has_other_title && is_command(new));
-    let side = |own: Option<&Item>, other: Option<&Item>, missing: &'static str| match own {
+    let missing = match difference.note {
+        Some(Note::CausedBy(_)) => strings.not_for_this_reason,
+        _ => strings.has_not_happened,
+    };
+    let side = |own: Option<&Item>, other: Option<&Item>| match own {
         Some(item) => html! {
             <>
                 if shared.is_none() { { render_title(item, other, words) } }
                 if difference.has_other_output { { render_lines(item, other, words) } }
                 if shared.is_some() && item.lines.is_empty() { <small>{ strings.no_output }</small> }
-                if matches!(difference.note, Some(Note::Moved(..))) { <small>{ format_minutes_seconds(item.acquired_at.unwrap_or(item.time)) }</small> }
+                if difference.moved().is_some() { <small>{ format_minutes_seconds(item.acquired_at.unwrap_or(item.time)) }</small> }
             </>
         },
         None => {
@@ -113,12 +122,12 @@ fn render_difference(difference: &Difference, words: &Strings, on_explain: &Call
     html! {
         <li class="difference">
             if let Some(item) = shared { <div data-side="both">{ render_title(item, None, words) }<small>{ format_minutes_seconds(item.time) }</small></div> }
-            <div data-side="old"><span class="unseen">{ strings.original }</span>{ side(old.as_ref(), new.as_ref(), strings.did_not_happen) }</div>
+            <div data-side="old"><span class="unseen">{ strings.original }</span>{ side(old.as_ref(), new.as_ref()) }</div>
             <div data-side="new">
-                <span class="unseen">{ strings.replay }</span>{ side(new.as_ref(), old.as_ref(), strings.does_not_happen) }
+                <span class="unseen">{ strings.replay }</span>{ side(new.as_ref(), old.as_ref()) }
                 if difference.note.is_some() || explained.is_some() {
                     <footer>
-                        if let Some(note) = &difference.note { <b>{ note.say(words.language.speech()) }</b> }
+                        if let Some(note) = &difference.note { <b>{ note.say(names.speech(words.language.speech())) }</b> }
                         if let Some(entry) = explained {
                             <button type="button" class="sequence__cause" onclick={on_explain.reform(move |_| entry)}>{ words.explanations().why }</button>
                         }
@@ -165,7 +174,9 @@ pub(super) fn Differences(
         .saturating_sub(*count)
         .min(ROWS_PER_PAGE);
     let rows = comparison.rows.iter().take(*count).map(|row| match row {
-        Row::Changed(difference) => render_difference(difference, words, on_explain),
+        Row::Changed(difference) => {
+            render_difference(difference, &comparison.names, words, on_explain)
+        }
         Row::Unchanged(items) => render_unchanged(items, words),
     });
     html! {

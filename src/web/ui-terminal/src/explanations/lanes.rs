@@ -7,14 +7,14 @@ use explanation::{Explanation, Lane, MemberState, Row};
 use raft::Role;
 use sim::Power;
 use ui_base::i18n::Strings;
-use units::Say as _;
+use units::{Names, Say as _};
 
 pub(super) struct Lanes<'a> {
     /// From left to right.
     all: Vec<Lane>,
     /// The clients that only receive events.
     watches: Vec<Lane>,
-    members: &'a [String],
+    names: &'a Names,
     words: &'static Strings,
 }
 
@@ -50,7 +50,7 @@ impl<'a> Lanes<'a> {
             rows.iter()
                 .any(|row| row.members.get(member).is_some_and(|state| state.is_voter))
         };
-        let members = (0..explanation.members.len())
+        let members = (0..explanation.names.members.len())
             .filter(|member| is_voter(*member) || involved.contains(&Lane::Member(*member)));
         let clients = involved
             .iter()
@@ -62,7 +62,7 @@ impl<'a> Lanes<'a> {
         Self {
             all,
             watches,
-            members: &explanation.members,
+            names: &explanation.names,
             words,
         }
     }
@@ -80,7 +80,7 @@ impl<'a> Lanes<'a> {
 
     pub(super) fn name(&self, lane: Lane) -> &str {
         match lane {
-            Lane::Member(member) => self.members.get(member).map_or("", String::as_str),
+            Lane::Member(member) => self.names.member(member).unwrap_or_default(),
             Lane::Client(_) if self.watches.contains(&lane) => self.words.explanations().watch,
             Lane::Client(_) => self.words.explanations().client,
         }
@@ -147,7 +147,7 @@ impl<'a> Lanes<'a> {
             .filter(|cut| Some(cut) != self.describe_cut(member, earlier).as_ref())
         {
             changes.push(("cut", cut));
-        } else if state.cut_links == 0 && self.describe_cut(member, earlier).is_some() {
+        } else if state.cut_links.is_empty() && self.describe_cut(member, earlier).is_some() {
             changes.push(("follower", strings.reconnected.to_owned()));
         }
         changes
@@ -160,9 +160,11 @@ impl<'a> Lanes<'a> {
         };
         let is_cut_off =
             |member: usize| others(member).all(|other| states[member].is_cut_from(other));
-        let state = states.get(member).filter(|state| state.cut_links != 0)?;
+        let state = states
+            .get(member)
+            .filter(|state| !state.cut_links.is_empty())?;
         let is_one_way = |other: usize| {
-            state.outgoing_cuts >> other & 1 != states[other].outgoing_cuts >> member & 1
+            state.outgoing_cuts.contains(other) != states[other].outgoing_cuts.contains(member)
         };
         if others(member).any(is_one_way) {
             return Some(self.words.explanations().cut_one_way.to_owned());

@@ -43,14 +43,14 @@ pub fn RequestExplanation(
 ) -> Html {
     let exchange = host.read(|session| session.latest_exchange(*of));
     let key = (
-        exchange.map(|(request, _)| request),
+        exchange.map(|request| (request.key, request.since)),
         refresh_key(host, *of),
         host.navigation_count(),
     );
     let explanation = use_memo(key, |_| {
-        let (request, at) = exchange?;
+        let request = exchange?;
         Some(std::rc::Rc::new(host.read(|session| {
-            explain(session, &Subject::Request { request, at })
+            explain(session, &Subject::Request(request))
         })))
     });
     html! {

@@ -23,10 +23,10 @@ pub(super) fn resolve(session: &Session, path: &ExplanationPath) -> Option<Resol
         .request
         .filter(|index| *index < subjects.len())
         .unwrap_or_else(|| main_subject(&subjects));
-    let mut subject = subjects.get(chosen)?.clone();
+    let mut subject = *subjects.get(chosen)?;
     let mut explanation = explain(session, &subject);
     for row in &path.causes {
-        let Some(cause) = explanation.rows.get(*row).and_then(|row| row.cause.clone()) else {
+        let Some(cause) = explanation.rows.get(*row).and_then(|row| row.cause) else {
             break;
         };
         (explanation, subject) = (explain(session, &cause), cause);

@@ -75,13 +75,11 @@ const fn tone_of(step: &Step) -> Option<&'static str> {
         | Step::CommittedWithOwn(..)
         | Step::ConfirmedLeadership(..)
         | Step::Elected(..) => Some("good"),
-        Step::RefusedLog(..)
-        | Step::RefusedVoted(..)
-        | Step::RefusedHasLeader(..)
-        | Step::RepliedWithError(..)
+        Step::Refused(.., why) if !why.is_ignored() => Some("bad"),
+        Step::RepliedWithError(..)
         | Step::GaveUp(_)
         | Step::Overwritten(..)
-        | Step::LostFromLog(_)
+        | Step::LostFromLog(..)
         | Step::LostQuorum(..)
         | Step::FollowedNewerTerm(..)
         | Step::FoundExpired(..) => Some("bad"),
@@ -163,7 +161,7 @@ impl RowWriter<'_> {
                     <p>
                         <span class="sequence__number" aria-hidden="true">{ number }</span>
                         <span>
-                            { self.terms.render(&row.step.say(props.words.language.speech())) }
+                            { self.terms.render(&row.step.say(props.explanation.names.speech(props.words.language.speech()))) }
                             if row.times > 1 { { " " }<b>{ (props.words.console().repeat)(1, row.times as u64) }</b> }
                             if props.shows_protocol { { " " }<small>{ format!("+{}\u{a0}ms", format_millis(row.at.since(self.start))) }</small> }
                             <span class="unseen">{ self.describe_lanes(states, row) }</span>
@@ -208,7 +206,7 @@ fn is_stalled_by_reverse_cut(row: &Row, arrow: &Arrow) -> bool {
     };
     row.members
         .get(from)
-        .is_some_and(|state| state.is_cut_from(to) && state.outgoing_cuts >> to & 1 == 0)
+        .is_some_and(|state| state.is_cut_from(to) && !state.outgoing_cuts.contains(to))
 }
 
 #[component]
@@ -229,7 +227,7 @@ pub fn Sequence(props: &Props) -> Html {
     };
     // Without room for both, the column takes the place of the lanes.
     let is_table = is_stacked && props.column.is_some();
-    let speech = props.words.language.speech();
+    let speech = explanation.names.speech(props.words.language.speech());
     let canvas = Canvas {
         lanes,
         width,

@@ -13,8 +13,8 @@ pub(super) fn render_timings(
     words: &Strings,
     on_choose: &Callback<usize>,
 ) -> Html {
-    let (strings, speech, (held, varied)) =
-        (words.what_if(), words.language.speech(), timings.findings());
+    let (strings, names, (held, varied)) = (words.what_if(), timings.names(), timings.findings());
+    let speech = names.speech(words.language.speech());
     let render_tally = |tally: Tally| {
         let seed = tally.example.and_then(|seed| usize::try_from(seed).ok());
         html! {

@@ -82,12 +82,12 @@ sentences! { ArrowLabel<'_>:
     Self(Step::Forwarded(..), _) => "forward", "转发";
     Self(Step::Appended(..) | Step::SentCopy(..), _) => "copy", "复制";
     Self(Step::Overwritten(..), _) => "overwrite", "覆盖";
-    Self(Step::Confirmed(..) | Step::ConfirmedLate(..) | Step::ConfirmedToNewLeader(..) | Step::StillFollowed(_), _) => "confirm", "确认";
+    Self(Step::Confirmed(..) | Step::ConfirmedAgain(_) | Step::ConfirmedLate(..) | Step::ConfirmedToNewLeader(..) | Step::StillFollowed(_), _) => "confirm", "确认";
     Self(Step::AnnouncedCommit(..), _) => "committed", "已提交";
     Self(Step::AskedForReadIndex(..), _) => "how far?", "到哪了？";
     Self(Step::ToldReadIndex(_, _, index), _) => [index] "entry {index}", "条目 {index}";
     Self(Step::SentNewerTerm(_, term), _) => [term] "term {term}", "任期 {term}";
-    Self(Step::Voted(..) | Step::VotedUnchecked(..), _) => "yes", "同意";
+    Self(Step::Voted(..) | Step::VotedUnchecked(..) | Step::CountedEarlierVote(..), _) => "yes", "同意";
     Self(_, Arrow { name: "MsgVoteResp" | "MsgPreVoteResp", .. }) => "no", "拒绝";
     Self(_, Arrow { name: "MsgPreVote", .. }) => "pre-vote", "预投票";
     Self(_, Arrow { name: "MsgVote", .. }) => "vote", "拉票";
@@ -116,7 +116,7 @@ pub struct StepMark<'a>(pub &'a Step, pub bool);
 sentences! { StepMark<'_>:
     Self(Step::Synced(_) | Step::Confirmed(_, true), true) => "fsync", "fsync";
     Self(Step::Synced(_), _) => "on disk", "已落盘";
-    Self(Step::Committed(..) | Step::CommittedOlder(..) | Step::CommittedWithOwn(..) | Step::CommittedUpTo(..) | Step::CommittedAnother(..), _) => "commit", "提交";
+    Self(Step::Committed(..) | Step::CommittedOlder(..) | Step::CommittedWithOwn(..) | Step::CommittedAnother(..), _) => "commit", "提交";
     Self(Step::MadeRevision(_, revision), _) => [revision] "rev {revision}", "rev {revision}";
     Self(Step::Applied(_), _) => "apply", "应用";
     Self(Step::ConfirmedLeadership(_, acks, voters) | Step::LostQuorum(_, acks, voters), _) => [acks, voters] "{acks} of {voters}", "{acks}/{voters}";

@@ -24,8 +24,8 @@ ui_base::texts! {
     more_rows: fn(usize) -> String = |count| format!("Show {count} more"), |count| format!("再显示 {count} 条");
     omitted_lines: fn(usize) -> String = |count| format!("… {count} more"), |count| format!("… 还有 {count} 行");
     no_output: &'static str = "no output", "没有输出";
-    does_not_happen: &'static str = "does not happen", "不再发生";
-    did_not_happen: &'static str = "not at this point", "原来此处没有";
+    has_not_happened: &'static str = "has not happened so far", "到目前为止没有发生";
+    not_for_this_reason: &'static str = "does not happen for this reason", "不再因此发生";
     not_run: &'static str = "not run", "没有运行";
     chance_note: &'static str =
         "Random delays differ after the change, so times and the member that answers can also differ by chance.",
@@ -52,14 +52,14 @@ ui_base::texts! {
     survival_notes: [&'static str; 4] =
         [
             "No other member got it. It is lost, unless the leader saved it, restarts and leads again before it is overwritten.",
-            "It is not on a majority’s disks yet. It survives if a later leader that has it commits it. Otherwise it is overwritten.",
-            "A majority saved it during the term in which it was written, so no member without it can win an election. The client still waits for the commit, because the leader only knows this once the confirmations arrive.",
+            "A member without it could still be elected. It survives if a later leader that has it commits it. Otherwise it is overwritten.",
+            "So many members have it on disk that no member without it can win an election. The client still waits for the commit, because the leader only knows this once the confirmations arrive. Applying it takes a running majority.",
             "The client’s member kept running, and replied once the write was committed. With other timings, the client could get an error instead. After an OK, the write is always certain.",
         ],
         [
             "其他成员都没有收到它。它会丢失，除非 Leader 已把它落盘，并且在它被覆盖之前重启、再次当选。",
-            "它还没有在多数派上落盘。如果之后某个拥有它的 Leader 提交了它，它就会保留，否则会被覆盖。",
-            "多数派已经在写入它的那个任期内把它落盘，没有它的成员无法当选。客户端仍要等到提交，因为 Leader 收到确认之后才知道这一点。",
+            "没有它的成员仍有可能当选。如果之后某个拥有它的 Leader 提交了它，它就会保留，否则会被覆盖。",
+            "把它落盘的成员已经足够多，没有它的成员无法当选。客户端仍要等到提交，因为 Leader 收到确认之后才知道这一点。要应用它，还需要多数派在运行。",
             "客户端连接的成员仍在运行，写入提交后它就回复了。换一组时序，客户端也可能收到错误。只要收到 OK，写入就必定保留。",
         ];
 

@@ -72,13 +72,9 @@ fn render_write_outcome_row(
     is_stalled: bool,
 ) -> Html {
     let strings = &context.strings.write_outcome;
-    let is_safe = |entry| {
-        let host = context.host;
-        host.read(|session| session.is_entry_in_every_electable_log(entry))
-    };
     let explanation = match (&fate.outcome, fate.entry) {
         (WriteStatus::Open, None) if is_stalled => (strings.stalled)(&fate.asked),
-        (WriteStatus::Open, Some(entry)) if is_safe(entry) => (strings.awaits_commit)(fate),
+        (WriteStatus::Open, _) if fate.is_safe => (strings.awaits_commit)(fate),
         _ => (strings.explanation)(fate),
     };
     html! {

@@ -3,7 +3,10 @@
 use std::collections::VecDeque;
 
 use super::Game;
-use crate::play::narration::Event;
+use crate::{
+    event_log::{Event, VoteReason},
+    play::narration::Remark,
+};
 use lesson::puzzle::Move;
 use units::Set;
 
@@ -107,21 +110,25 @@ impl Game {
     /// attack ends with. Without processes, it is where a Raft rule held something back.
     fn stopping_turn(&self) -> Option<usize> {
         let played = || (0..self.turns.len()).filter(|index| !self.turns[*index].is_skipped());
-        let last_with = |is_wanted: fn(&Event) -> bool| {
-            played().rfind(|index| self.events(*index).iter().any(is_wanted))
+        let last_with = |is_wanted: fn(&Remark) -> bool| {
+            played().rfind(|index| self.remarks(*index).iter().any(is_wanted))
         };
         let Some(last_step) = self
             .turns
             .iter()
             .rfind(|turn| matches!(turn.played, Move::Step(_)))
         else {
-            let is_rule =
-                |event: &Event| matches!(event, Event::OldEntryWaits(..) | Event::AlreadyVoted(..));
+            let is_rule = |remark: &Remark| {
+                matches!(
+                    remark.event(),
+                    Some(Event::OldEntryWaits(..) | Event::Refused(.., VoteReason::VotedFor(_)))
+                )
+            };
             return played()
-                .find(|index| self.events(*index).iter().any(is_rule))
-                .or_else(|| last_with(|event| matches!(event, Event::Pending(..))));
+                .find(|index| self.remarks(*index).iter().any(is_rule))
+                .or_else(|| last_with(|event| matches!(event, Remark::Pending(..))));
         };
-        last_with(|event| matches!(event, Event::TxnRefused(..)))
+        last_with(|event| matches!(event, Remark::TxnRefused(..)))
             .or_else(|| played().rfind(|index| self.turns[*index].played == last_step.played))
     }
 }

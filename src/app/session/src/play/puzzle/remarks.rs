@@ -4,18 +4,27 @@ use super::{Game, client_output};
 use crate::{
     Session,
     analysis::{MemberLog, leader_index},
-    play::narration::{Event, describe_write, member_names, narrate},
+    event_log::Event,
+    play::narration::{Remark, narrate},
 };
 use lesson::puzzle::{Chapter, Move, client_name};
 use sim::{Owner, Trail};
-use units::Arrange as _;
+use units::{Arrange as _, MemberIndex, MemberSet, Named};
 
 /// A program that prints in a loop must not flood the log.
 const MAX_LINES_PER_CLIENT: usize = 12;
 
 impl Game {
     /// Returns what happened in the turn with this index, in order.
-    pub fn events(&self, turn: usize) -> Vec<Event> {
+    pub fn events(&self, turn: usize) -> Vec<Named<Remark>> {
+        let names = self.session_after(turn + 1).scene.names();
+        self.remarks(turn)
+            .into_iter()
+            .map(|remark| names.name(remark))
+            .collect()
+    }
+
+    pub(super) fn remarks(&self, turn: usize) -> Vec<Remark> {
         let (before, after, chapter) = (
             self.session_after(turn),
             self.session_after(turn + 1),
@@ -25,9 +34,9 @@ impl Game {
             let [first, last] =
                 [second, after].map(|session| session.scene.highest_applied_revision());
             return vec![if last > first {
-                Event::EchoWrote(last)
+                Remark::EchoWrote(last)
             } else {
-                Event::EchoIgnored
+                Remark::EchoIgnored
             }];
         }
         if chapter == Chapter::History || after.now() == before.now() {
@@ -36,8 +45,8 @@ impl Game {
         let mut timed = narrate(after, before.now());
         // A client says itself that its write succeeded, and a crash belongs to its own turn.
         timed.retain(|(_, event)| match event {
-            Event::Committed(_) => chapter == Chapter::Cluster,
-            _ => !matches!(event, Event::LostInCrash(..)),
+            Remark::Committed(_) => chapter == Chapter::Cluster,
+            _ => !matches!(event.event(), Some(Event::LostInCrash(..))),
         });
         for name in (0..self.puzzle().clients.len()).map(client_name) {
             let lines = client_output(after, name)
@@ -60,7 +69,12 @@ impl Game {
         // An earlier write is copied before it can be committed.
         let place = events
             .iter()
-            .position(|event| matches!(event, Event::CommittedLate(_) | Event::OldEntryWaits(..)))
+            .position(|event| {
+                matches!(
+                    event.event(),
+                    Some(Event::CommittedLate(_) | Event::OldEntryWaits(..))
+                )
+            })
             .unwrap_or(events.len());
         events.splice(place..place, catch_ups(before, after));
         if let Move::Restart(member) = self.turns[turn].played {
@@ -69,19 +83,14 @@ impl Game {
         if events.is_empty() {
             events.extend(
                 match (&self.turns[turn].played, leader_index(&after.scene)) {
-                    (Move::Wait, Some(leader)) => {
-                        Some(Event::StillLeads(member_names(after.world(), [leader])))
-                    }
+                    (Move::Wait, Some(leader)) => Some(Remark::StillLeads(MemberIndex(leader))),
                     (Move::Heal(..) | Move::Rejoin(_) | Move::Restart(_), None) => {
-                        Some(Event::NoLeader)
+                        Some(Remark::NoLeader)
                     }
                     (Move::Thaw(member), _)
                         if after.cluster().members[*member].role == raft::Role::Leader =>
                     {
-                        Some(Event::NoticedNothing(member_names(
-                            after.world(),
-                            [*member],
-                        )))
+                        Some(Remark::NoticedNothing(MemberIndex(*member)))
                     }
                     _ => None,
                 },
@@ -91,7 +100,7 @@ impl Game {
     }
 
     /// Compares the vote of a member that has just restarted with the one that it had before.
-    fn forgotten_vote(&self, turn: usize, member: usize) -> Option<Event> {
+    fn forgotten_vote(&self, turn: usize, member: usize) -> Option<Remark> {
         let raft_after =
             |turns| crate::analysis::raft(self.session_after(turns).world().node(member)?);
         let (old, new, session) = (
@@ -100,25 +109,18 @@ impl Game {
             self.session(),
         );
         let candidate = session.world().member_index(old.vote())?;
-        (old.term() == new.term() && old.vote() != new.vote()).then(|| {
-            Event::ForgotVote(
-                member_names(session.world(), [member]),
-                member_names(session.world(), [candidate]),
-            )
-        })
+        (old.term() == new.term() && old.vote() != new.vote())
+            .then(|| Remark::ForgotVote(MemberIndex(member), MemberIndex(candidate)))
     }
 }
 
-fn lost_in_crash(before: &Session, after: &Session) -> Vec<Event> {
+fn lost_in_crash(before: &Session, after: &Session) -> Vec<Remark> {
     let lost = |trail: &Trail| {
-        let kept = holders(after, trail);
-        let member = holders(before, trail)
-            .into_iter()
-            .find(|member| !kept.contains(member))?;
-        Some(Event::LostInCrash(
-            member_names(after.world(), [member]),
-            describe_write(&after.scene, trail)?,
-        ))
+        let member = (holders(before, trail) - holders(after, trail))
+            .iter()
+            .next()?;
+        let event = Event::LostInCrash(MemberIndex(member), after.scene.logged_write(trail)?);
+        Some(Remark::Cluster(after.scene.names().name(event)))
     };
     before.world().trails().filter_map(lost).collect()
 }
@@ -135,7 +137,7 @@ fn has_entry(node: &sim::Node, trail: &Trail) -> bool {
     }
 }
 
-fn holders(session: &Session, trail: &Trail) -> Vec<usize> {
+fn holders(session: &Session, trail: &Trail) -> MemberSet {
     session
         .world()
         .nodes()
@@ -146,33 +148,28 @@ fn holders(session: &Session, trail: &Trail) -> Vec<usize> {
 }
 
 /// Says where a new write is, unless it is safely on every member.
-fn locate_write(session: &Session, trail: &Trail, chapter: Chapter) -> Vec<Event> {
-    let Some(write) = describe_write(&session.scene, trail) else {
+fn locate_write(session: &Session, trail: &Trail, chapter: Chapter) -> Vec<Remark> {
+    let Some(write) = session.scene.logged_write(trail) else {
         return Vec::new();
     };
     let (holders, world) = (holders(session, trail), session.world());
     let Some((_, index)) = trail.entry else {
         return vec![match holders.is_empty() {
-            true => Event::ReachedNoLog(write, member_names(session.world(), [trail.member])),
-            false => Event::Pending(write, member_names(session.world(), holders)),
+            true => Remark::ReachedNoLog(write, MemberIndex(trail.member)),
+            false => Remark::Pending(write, holders),
         }];
     };
-    let others = member_names(
-        session.world(),
-        (0..world.nodes().len()).filter(|member| !holders.contains(member)),
-    );
-    let unsynced = member_names(
-        session.world(),
-        holders.into_iter().filter(|member| {
-            world
-                .node(*member)
-                .is_some_and(|node| node.disk().synced_index() < index)
-        }),
-    );
+    let others = MemberSet::from_iter(0..world.nodes().len()) - holders;
+    let is_unsynced = |member: &usize| {
+        world
+            .node(*member)
+            .is_some_and(|node| node.disk().synced_index() < index)
+    };
+    let unsynced: MemberSet = holders.iter().filter(is_unsynced).collect();
     [
-        (!others.is_empty()).then_some(Event::NotReached(write, others)),
+        (!others.is_empty()).then_some(Remark::NotReached(write, others)),
         (!unsynced.is_empty() && chapter == Chapter::Cluster)
-            .then_some(Event::OnlyInMemory(unsynced)),
+            .then_some(Remark::OnlyInMemory(unsynced)),
     ]
     .into_iter()
     .flatten()
@@ -180,42 +177,37 @@ fn locate_write(session: &Session, trail: &Trail, chapter: Chapter) -> Vec<Event
 }
 
 /// Lists the members that have received an earlier write.
-fn catch_ups(before: &Session, after: &Session) -> Vec<Event> {
+fn catch_ups(before: &Session, after: &Session) -> Vec<Remark> {
     let copied = |trail: &Trail| {
-        let had = holders(before, trail);
-        let names = member_names(
-            after.world(),
-            holders(after, after.world().trail(trail.request)?)
-                .into_iter()
-                .filter(|member| !had.contains(member)),
-        );
-        Some(Event::Copied(
-            describe_write(&after.scene, trail).filter(|_| !names.is_empty())?,
-            names,
-        ))
+        let new = holders(after, after.world().trail(trail.request)?) - holders(before, trail);
+        let write = after
+            .scene
+            .logged_write(trail)
+            .filter(|_| !new.is_empty())?;
+        Some(Remark::Copied(write, new))
     };
     before.world().trails().filter_map(copied).collect()
 }
 
-fn parse_client_line(client: String, line: &str) -> Event {
+fn parse_client_line(client: String, line: &str) -> Remark {
     let (kind, rest) = line.split_once(' ').unwrap_or_default();
     let text = rest.replace('`', "'");
     match (kind, text.split_once(' ')) {
-        ("watch", Some(("0", key))) => Event::WatchesFromNow(client, key.to_owned()),
+        ("watch", Some(("0", key))) => Remark::WatchesFromNow(client, key.to_owned()),
         ("watch", Some((revision, key))) => {
-            Event::Watches(client, key.to_owned(), revision.to_owned())
+            Remark::Watches(client, key.to_owned(), revision.to_owned())
         }
-        ("get", _) => Event::Read(client, text.replace("(mod ", "(mod revision ")),
-        ("missing", _) => Event::Missing(client, text),
-        ("put", _) => Event::Wrote(client, text),
-        ("delete", _) => Event::Deleted(client, text),
-        ("compact", _) => Event::Compacted(client, text),
-        ("txn", _) => Event::TxnSucceeded(client, text),
-        ("refused", _) => Event::TxnRefused(client, text),
-        ("event", _) => Event::Received(client, text),
-        ("timeout", _) => Event::TimedOut(client, text),
-        ("error", _) => Event::Failed(client, text),
-        ("report", _) => Event::Reported(client, text),
-        _ => Event::Reported(client, line.replace('`', "'")),
+        ("get", _) => Remark::Read(client, text.replace("(mod ", "(mod revision ")),
+        ("missing", _) => Remark::Missing(client, text),
+        ("put", _) => Remark::Wrote(client, text),
+        ("delete", _) => Remark::Deleted(client, text),
+        ("compact", _) => Remark::Compacted(client, text),
+        ("txn", _) => Remark::TxnSucceeded(client, text),
+        ("refused", _) => Remark::TxnRefused(client, text),
+        ("event", _) => Remark::Received(client, text),
+        ("timeout", _) => Remark::TimedOut(client, text),
+        ("error", _) => Remark::Failed(client, text),
+        ("report", _) => Remark::Reported(client, text),
+        _ => Remark::Reported(client, line.replace('`', "'")),
     }
 }

@@ -3,7 +3,7 @@
 use super::{Rebase, ids::replace_ids_in_input};
 use crate::{
     Input, JournalEntry, Refusal,
-    event_log::Body,
+    event_log::{Body, FaultEffect},
     view::{ShellKind, ShellState},
 };
 use sim::Fault;
@@ -16,6 +16,7 @@ sentences! {
 
     Rejected(why: Refusal) "{why}";
     FaultDoesNotApply "its fault does not apply to the cluster as it is now", "这个故障对此刻的集群不适用";
+    MemberIsRunning "its member is still running here, so it would be killed", "它要启动的成员在这里仍在运行，重启会把它杀掉";
     NamesMessage "it names a message of the original run", "它指定的是原来那次运行中的一条消息";
     CommandHasEnded "its command is no longer waiting for it", "它所属的命令已经不再等待它";
     IdWasNotCreated "no command has returned the ID that it uses", "没有命令返回它要用的 ID";
@@ -153,14 +154,16 @@ impl Rebase {
         }
     }
 
-    /// Rejects a fault that applied in the original, and would now fail or hit another message.
+    /// Rejects an input that is only a fault, if it would now fail, hit another message, or stop the member that
+    /// it started. A comparison shows what else a fault does differently.
     fn check_faults(&self, input: &Input) -> Result<(), SkipReason> {
+        let Some(original) = self.effect_of_next_input() else {
+            return Ok(());
+        };
         let faults = match input {
             Input::Fault(fault) => vec![fault.clone()],
-            Input::Submit { line, .. }
-                if line.trim_start().starts_with("sim ") && self.has_injected_fault() =>
-            {
-                self.session.parse_faults(line).unwrap_or_default()
+            Input::Submit { line, .. } if let Some(faults) = self.session.parse_faults(line) => {
+                faults
             }
             _ => return Ok(()),
         };
@@ -170,25 +173,28 @@ impl Rebase {
         {
             return Err(SkipReason::NamesMessage);
         }
-        if faults.is_empty() {
-            return Ok(());
+        let (before, mut after) = (self.session.world(), self.session.world().clone());
+        if faults.iter().any(|fault| after.fault(fault).is_err()) {
+            return Err(SkipReason::FaultDoesNotApply);
         }
-        self.session
-            .scene
-            .clone()
-            .apply_faults(&faults)
-            .map_err(|_| SkipReason::FaultDoesNotApply)
+        match original.stopped.is_empty()
+            && !FaultEffect::of(&faults, before, &after).stopped.is_empty()
+        {
+            true => Err(SkipReason::MemberIsRunning),
+            false => Ok(()),
+        }
     }
 
-    /// Whether the next original input injected a fault at once.
-    fn has_injected_fault(&self) -> bool {
+    /// Returns what the next original input did, if it injected a fault at once.
+    fn effect_of_next_input(&self) -> Option<FaultEffect> {
         let entries = &self.original.chronicle.log.entries;
         let first = entries.partition_point(|entry| entry.at.inputs <= self.next);
         (first..entries.len())
             .map(|index| &entries[index])
             .take_while(|entry| entry.at.inputs == self.next + 1)
-            .any(|entry| {
-                matches!(entry.body, Body::Fault(_)) && entry.origin.input == Some(self.next)
+            .find_map(|entry| match entry.body {
+                Body::Fault(_, effect) if entry.origin.input == Some(self.next) => Some(effect),
+                _ => None,
             })
     }
 }

@@ -46,8 +46,8 @@ impl Session {
         };
         match (&log.entry_with_id(id)?.body, &recorded.input) {
             _ if recorded.activity.recipient.is_some() => None,
-            (Body::Fault(_), Input::Fault(_) | Input::CrashLeader { .. }) => Some(id),
-            (Body::Fault(_), _) => (log.dropped..id).rev().find(is_command),
+            (Body::Fault(..), Input::Fault(_) | Input::CrashLeader { .. }) => Some(id),
+            (Body::Fault(..), _) => (log.dropped..id).rev().find(is_command),
             _ => Some(id).filter(is_command),
         }
     }

@@ -152,7 +152,7 @@ impl Rebase {
         }
         let has_event = self.session.next_event_time().is_some();
         if has_event {
-            self.session.step_and_record();
+            self.process_event();
         }
         has_event
     }

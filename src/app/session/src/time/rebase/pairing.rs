@@ -22,6 +22,8 @@ pub struct Pairing {
     /// For each such ID, the number of inputs when it was created, and its counterpart.
     new_ids: Map<u64, (usize, Option<u64>)>,
     original_ids: Map<u64, u64>,
+    /// The original commands whose counterparts have created an ID.
+    creators: units::Set<u64>,
     /// The number of the new branch's IDs that have been paired.
     paired_ids: usize,
 }
@@ -55,6 +57,7 @@ impl Pairing {
             unpaired_ids,
             new_ids,
             original_ids: Map::new(),
+            creators: units::Set::new(),
             paired_ids,
         }
     }
@@ -105,6 +108,20 @@ impl Pairing {
         self.original_ids.get(&new).copied()
     }
 
+    /// Returns the ID that stands for an original one, unless its command has created none this time.
+    pub fn counterpart_of_id(&self, original: u64) -> Option<u64> {
+        self.new_ids
+            .get(&original)
+            .map_or(Some(original), |(_, new)| *new)
+    }
+
+    /// Whether the command that created an original ID has created no ID at all this time.
+    pub fn is_never_created(&self, original: u64) -> bool {
+        let mut unpaired = self.unpaired_ids.iter();
+        unpaired
+            .any(|(run, ids)| !self.creators.contains(run) && ids.iter().any(|id| *id == original))
+    }
+
     /// Returns what has become of an ID that a command created between the fork and the original input
     /// `input`. The inner value is `None` if that command has created none this time.
     pub(super) fn new_id(&self, original: u64, input: usize) -> Option<Option<u64>> {
@@ -149,9 +166,11 @@ impl Pairing {
             .created_ids;
         while let Some(created) = all.get(self.paired_ids) {
             self.paired_ids += 1;
-            let unpaired = self
-                .original_run(created.run)
-                .and_then(|run| self.unpaired_ids.get_mut(&run));
+            let Some(run) = self.original_run(created.run) else {
+                continue;
+            };
+            self.creators.insert(run);
+            let unpaired = self.unpaired_ids.get_mut(&run);
             if let Some(original) = unpaired.and_then(List::pop_front)
                 && let Some((_, new)) = self.new_ids.get_mut(&original)
             {

@@ -2,9 +2,12 @@
 
 use etcd::api::{Error, Request, Response};
 use forms::{ClientRequest, ClientResponse};
-use units::{LeaseId, Micros};
+use units::Micros;
 
-use crate::{Position, Seek, Session};
+use crate::{
+    Position, Seek, Session,
+    event_log::{Body, FaultEffect},
+};
 
 impl Session {
     /// Returns the index of the input that caused a console entry.
@@ -62,9 +65,11 @@ impl Session {
         (write.revision == revision).then_some(write.at.stamp.time)
     }
 
-    pub fn lease_of_letter(&self, letter: &str) -> Option<LeaseId> {
-        self.branches[self.current_branch]
-            .chronicle
-            .lease_with_letter(letter)
+    /// Returns what the fault of a console entry did.
+    pub fn effect_of_entry(&self, id: u64) -> Option<FaultEffect> {
+        match self.event_log().entry_with_id(id)?.body {
+            Body::Fault(_, effect) => Some(effect),
+            Body::Output(_) | Body::Event { .. } => None,
+        }
     }
 }

@@ -5,9 +5,10 @@ use yew::prelude::*;
 
 use crate::i18n::FeatureStrings as _;
 use lesson::Picture;
-use ui_cluster::decisions::member_name_lookup;
+use ui_cluster::decisions::member_names;
 use ui_host::PanelProps;
 use units::Micros;
+use units::NodeId;
 
 /// The number of the members' most recent logged actions that are searched for campaigns, votes and
 /// election wins.
@@ -19,7 +20,8 @@ const MAX_ROWS: usize = 9;
 
 pub(super) fn render_votes_picture(pane: &PanelProps) -> Html {
     let (cluster, strings) = (pane.host.cluster(), pane.words.pictures());
-    let name = member_name_lookup(&cluster);
+    let names = member_names(&cluster);
+    let name = |id: NodeId| names.name(id).to_string();
     let decisions = pane
         .host
         .read(|session| session.decisions(None, MAX_DECISIONS_SEARCHED));

@@ -23,8 +23,8 @@ use crate::{
 };
 use ctl::job::Signal;
 use session::{
+    model::Event,
     model::{CommandOutput, ConsoleEntry, EntryContent, JobKind, OutputRow},
-    play::narration::Event,
     view::{Line, LineKind, Shell},
 };
 use ui_base::{
@@ -138,11 +138,11 @@ fn render_event(props: &Props) -> Html {
         .unwrap_or_default();
     let (tone, times, text) = match &entry.content {
         EntryContent::Event(event, times) => {
-            let tone = match **event {
-                Event::LeaseExpired(..) | Event::EmptyLeaseExpired(_) => Some("lease"),
+            let tone = match event.claim {
+                Event::LeaseExpired(..) => Some("lease"),
                 Event::Elected(..) => Some("leader"),
                 Event::CommittedLate(_) => Some("caution"),
-                _ => event.tone().filter(|_| !event.may_repeat()),
+                _ => event.claim.tone().filter(|_| !event.claim.may_repeat()),
             };
             (tone, *times as u64, render_prose(&sentence))
         }
