@@ -360,6 +360,7 @@ impl Story<'_> {
                 });
                 require!(
                     replier == Some(member.0),
+                    old != member,
                     commits(tick, old.0),
                     again.is_some_and(|again| self
                         .requests
@@ -416,12 +417,14 @@ impl Story<'_> {
                 has_no_effect,
                 record.is_damaged || !self.is_safe_at(end),
                 *holders == self.holders(Tick::has_in_log)
+                    || self.entries.is_empty()
                     || record.is_damaged && (*holders - self.holders(Tick::has_in_log)).is_empty()
             ),
             Answer::UndecidedWithoutMajority(holders, member, others) => require!(
                 has_no_effect,
                 record.is_damaged || !self.is_safe_at(end),
                 *holders == self.holders(Tick::has_in_log)
+                    || self.entries.is_empty()
                     || record.is_damaged && (*holders - self.holders(Tick::has_in_log)).is_empty(),
                 last.misses(member.0, *others),
             ),

@@ -37,6 +37,15 @@ pub(crate) fn has_failure(reply: &Reply, failure: &Failure) -> bool {
     }
 }
 
+/// Whether a reply ends a stream, or the watch or the renewals on it.
+fn is_last(reply: &Reply) -> bool {
+    match reply {
+        Reply::Stream(StreamResponse::Watch(watch)) => watch.canceled,
+        Reply::Stream(StreamResponse::LeaseKeepAlive(renewal)) => renewal.ttl <= 0,
+        _ => true,
+    }
+}
+
 impl<'a> Story<'a> {
     pub(crate) fn new(record: &'a Record, subject: Subject) -> Self {
         let (mut client, mut requests) = (Vec::new(), Vec::new());
@@ -143,8 +152,8 @@ impl<'a> Story<'a> {
             _ => None,
         });
         returned.or_else(|| match request.ends_stream {
-            true => heard.rfind(|(tick, _)| {
-                self.record.ticks[*tick].time() <= request.reported.max(request.since)
+            true => heard.find(|(tick, reply)| {
+                self.record.ticks[*tick].time() >= request.since && is_last(reply)
             }),
             false => heard.next(),
         })

@@ -202,7 +202,7 @@ impl Call<'_> {
                         ..
                     }),
                     _,
-                ) => Answer::CommittedAgain(old, member, leader, term),
+                ) if old != member => Answer::CommittedAgain(old, member, leader, term),
                 (Some(commit), _) if commit.is_in_later_term => {
                     Answer::CommittedInLaterTerm(commit.leader, commit.term)
                 }
