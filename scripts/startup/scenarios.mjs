@@ -263,10 +263,10 @@ export const SCENARIOS = {
     { query: "?run=etcdctl+put+a+1%0Aetcdctl+get+a", steps: ["wait 2000"] },
     // This takes several frames to replay, as even a short link does on a slow device.
     { link: each("exec", [...SHORT_SESSION, "sleep 300"]), steps: ["wait 9000", "state"], devices: 3 },
-    // A link opens paused, so the next command waits for "Run until response".
+    // A link opens paused, and runs for the next command.
     {
       link: ["wait 15000", ...each("exec", SHORT_SESSION)],
-      steps: ["wait 3000", `$ ${SIMPLE[1]}`, "click [data-testid=run-on]", "wait 3000"],
+      steps: ["wait 3000", `$ ${SIMPLE[1]}`, "wait 3000"],
       devices: 4,
     },
     // A keyframe that falls inside a command copies its job. With this many in a row, some keyframes do.

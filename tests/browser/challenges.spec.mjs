@@ -31,12 +31,12 @@ test("challenge: stays in the Puzzles tab, with a hint and a related lesson", as
 test("challenge: the timer starts with the first command, also on another try", async ({ browser, appUrl }) => {
   const user = await Learner.open(browser, appUrl, { query: "&task=replace-17" });
   const label = user.byTestId("time-label");
-  await expect(label).toHaveText("Starts with your first command");
+  await expect(label).toHaveText("Paused until your first command");
   await user.enter("echo begun", /^begun$/);
   await expect(label).toHaveText(/^Running 0:\d\d$/);
   await user.button("Submit").click();
   await user.button("Try again").click();
-  await expect(label).toHaveText("Starts with your first command");
+  await expect(label).toHaveText("Paused until your first command");
   await expect(user.page.getByRole("log")).not.toContainText("begun");
   await user.leave();
 });

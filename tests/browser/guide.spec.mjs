@@ -18,9 +18,9 @@ test("guide: a lesson's time label shows the time that a task skips", async ({ b
   const student = await Student.open(browser, appUrl, { query: "&lesson=core-keys&step=4", viewport: LAPTOP });
   await student.atStep(4);
   const label = student.byTestId("time-label");
-  await expect(label).toHaveText("Time waits at 0:02");
+  await expect(label).toHaveText("Paused 0:02");
   await student.button("Skip 5 s").click();
-  await expect(label).toHaveText("Time waits at 0:07");
+  await expect(label).toHaveText("Paused 0:07");
   await student.leave();
 });
 

@@ -71,7 +71,7 @@ test("future: dragging right shows what will expire, changes nothing, and equals
   await mouse.move(store.x + store.width - 22, handle.y + 10, { steps: 5 });
   await mouse.up();
   await expect(user.byTestId("store-sentence")).toHaveText("In 30 s, lease B and 1 key will be gone.");
-  await expect(user.byTestId("time-label")).toHaveText("Waits while you look ahead");
+  await expect(user.byTestId("time-label")).toHaveText("Paused to look ahead");
   await expect(user.page.locator(".store-key.deleted")).toHaveText(["/services/web/2"]);
   const before = await hash(user);
   await user.byTestId("read-line").press("PageDown");

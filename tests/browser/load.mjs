@@ -40,12 +40,11 @@ const press = (scope) => async (page) =>
     count: 1 + (await page.locator(OUTPUT).count()),
     button: `${scope} #tour-button[data-playing=false]`,
   });
-const type = (line, isClockPaused) => async (page) => {
+const type = (line) => async (page) => {
   const count = 1 + (await page.locator(OUTPUT).count());
   await see("[data-boot=stands] #command")(page);
   await page.locator("#command").fill(line);
   await page.keyboard.press("Enter");
-  if (isClockPaused) await page.getByRole("button", { name: "Run until response" }).click();
   await page.evaluate(waitInPage, { selector: OUTPUT, count });
 };
 const exec = (line) => (page) => apiReady(page).then(() => api(page).exec(line));
@@ -67,7 +66,7 @@ const ENTRIES = {
   "lesson without a starter": { query: "?lesson=backup", stages: [see(".player h1"), press(".player")] },
   "share link": {
     link: [PUT, "etcdctl lease grant 600", "etcdctl put b 1 --lease=$LEASE"],
-    stages: [see(".learn"), see("[data-testid=rev-3-0]"), type(GET, true)],
+    stages: [see(".learn"), see("[data-testid=rev-3-0]"), type(GET)],
   },
   "share link with jq": {
     link: [PUT, `${GET} -w json | jq .count`, PUT],

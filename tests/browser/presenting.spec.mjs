@@ -44,16 +44,23 @@ test("presenting: a demonstration plays one command per click, and keeps what th
   await user.leave();
 });
 
-test("presenting: time waits after a fault, and runs for the next command", async ({ browser, appUrl }) => {
+test("presenting: a fault waits for the next command or click", async ({ browser, appUrl }) => {
   const user = await open(browser, appUrl, "&mode=playground&present");
+  await expect(user.byTestId("time-label")).toHaveText(/^Paused/);
   await user.enter("sim isolate infra1", "infra1 isolated");
-  await expect(user.byTestId("time-label")).toHaveText(/^Time waits at/);
   await user.prompt().fill("etcdctl put x lost");
   await user.keepDrawing(300);
   await expect(user.page.locator(".store-foot")).toHaveCount(0);
   await user.page.keyboard.press("Enter");
   await expect(user.page.locator(".learn-below .uncommitted + text")).toContainText("lost");
   await user.button("Repair everything").click();
-  await expect(user.byTestId("time-label")).toHaveText(/^Running/);
+  await expect(user.byTestId("health-quorum")).toHaveText("3/3");
+  await user.button("Kill the leader").click();
+  await expect(user.byTestId("health-leader")).toHaveText("none");
+  const held = await user.byTestId("time-label").textContent();
+  await user.keepDrawing(1200);
+  await expect(user.byTestId("time-label")).toHaveText(held);
+  await user.page.keyboard.press("PageDown");
+  await user.health("leader", /infra/);
   await user.leave();
 });

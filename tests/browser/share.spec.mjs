@@ -32,8 +32,10 @@ test("share: a link reopens the playground without undone or rewound commands", 
   await sender.enter("put city paris; echo first", /^first$/);
   await sender.enter("put password rewound; echo second", /^second$/);
   for (let marks = 0; marks < 2; marks += 1) await sender.byTestId("scrubber").press("ArrowLeft");
+  await sender.prompt().fill("put password undone; echo third");
+  await sender.prompt().press("Enter");
   await sender.button("Continue from here").click();
-  await sender.enter("put password undone; echo third", /^third$/);
+  await sender.printed(/^third$/);
   await sender.button("Undo").click();
   const link = await share(sender);
   await expect(sender.page).not.toHaveURL(/#/);

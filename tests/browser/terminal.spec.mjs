@@ -25,7 +25,7 @@ test("terminal: a paused watch has no notice in the playground", async ({ browse
   await user.enter("etcdctl watch hello", "watch");
   await user.button("Stop Watching hello").waitFor();
   await user.button("Pause").click();
-  await expect(user.byTestId("time-label")).toHaveText(/^Paused at/);
+  await expect(user.byTestId("time-label")).toHaveText(/^Paused/);
   await expect(user.button("Stop Watching hello")).toBeVisible();
   await expect(user.page.locator(".waiting")).toHaveCount(0);
   await user.leave();

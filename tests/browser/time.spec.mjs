@@ -32,7 +32,7 @@ for (const [name, mode, open] of [
     await user.enter("etcdctl lease grant 600", "granted");
     await open(user);
     await user.page.locator(name === "Share" ? "#share" : "dialog[open]").waitFor();
-    await expect(label).toHaveText(/^Time waits at/);
+    await expect(label).toHaveText(/^Paused/);
     expect(await elapsedTime(user)).toBe(0);
     await user.page.keyboard.press("Escape");
     await expect(label).toHaveText(/^Running/);
@@ -49,7 +49,7 @@ test("time: a lesson's command waits behind a dialog, and then finishes", async 
   await student.page.locator("#tour-button[data-playing=false]").click();
   await student.button("Share").click();
   // The step would end at 0:31.
-  await expect(student.byTestId("time-label")).toHaveText(/^Time waits at 0:[0-2]\d/);
+  await expect(student.byTestId("time-label")).toHaveText(/^Paused 0:[0-2]\d/);
   expect(await elapsedTime(student)).toBe(0);
   await student.page.keyboard.press("Escape");
   await expect(student.byTestId("time-label")).toHaveText(/^Running/);
@@ -63,13 +63,13 @@ test("time: only the playground's clock waits while a command is typed", async (
   await user.enter("lease grant 60", "granted");
   await expect(label).toHaveText(/^Running \d+:\d\d$/);
   await user.prompt().pressSequentially("put a 1 --lease=$LEASE");
-  await expect(label).toHaveText("Waits while you type");
+  await expect(label).toHaveText("Paused as you type");
   expect(await elapsedTime(user)).toBe(0);
 
   await user.prompt().blur();
   await expect(label).toHaveText(/^Running/);
   await user.prompt().focus();
-  await expect(label).toHaveText("Waits while you type");
+  await expect(label).toHaveText("Paused as you type");
   await api(user.page).exec("etcdctl put from-api 1");
   await user.prompt().press("Enter");
   await expect(user.byTestId("health-revision")).toHaveText("r3");
@@ -90,10 +90,28 @@ test("time: Skip goes to the next expiry, which gets a named mark", async ({ bro
   await user.button("Skip until lease A expires").click();
   await expect(user.byTestId("health-revision")).toHaveText("r3");
   await expect(user.button("Skip 5 s")).toBeVisible();
-  await expect(user.byTestId("time-label")).toHaveText(/^Paused at \d+:\d\d$/);
+  await expect(user.byTestId("time-label")).toHaveText(/^Paused \d+:\d\d$/);
   await user.page.locator("[data-mark=lease]").hover({ force: true });
   await expect(user.page.locator("[data-mark=lease] .time-bar__name")).toBeVisible();
   expect(await violations(user.page)).toEqual([]);
+  await user.leave();
+});
+
+test("time: in a scene, a fault plays out and the bar stays still", async ({ browser, appUrl }) => {
+  const user = await openPlayground(browser, appUrl, { query: "&scene=discovery" });
+  const label = user.byTestId("time-label");
+  const boxes = () =>
+    Promise.all([user.byTestId("scrubber"), user.page.locator("[data-act=skip-time]")].map((it) => it.boundingBox()));
+  await expect(label).toHaveText(/^Paused/);
+  const before = await boxes();
+  await user.button("Kill the leader").click();
+  await user.health("leader", /infra[23]/);
+  await expect(label).toHaveText(/^Paused/);
+  await user.button("Step").click();
+  await expect(label).toHaveText(/^Stepping/);
+  await user.byTestId("scrubber").press("ArrowLeft");
+  await user.button("Back to now").waitFor();
+  expect(await boxes()).toEqual(before);
   await user.leave();
 });
 

@@ -332,6 +332,8 @@ export class Visitor {
       requestAnimationFrame(() => requestAnimationFrame(done));
     }));
     if (await this.button(this.names.pause).count()) await this.button(this.names.pause).click();
+    // Commands and faults wait only while stepping.
+    await api(this.page).exec("sim pause");
     await this.button(this.names.play).waitFor();
   }
 

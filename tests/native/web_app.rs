@@ -61,7 +61,7 @@ fn first_screen_labels_its_regions_and_controls() {
             r#"aria-label="Cluster health""#,
             r#"aria-label="Virtual time""#,
             r#"data-testid="clock""#,
-            r#"title="Pause""#,
+            r#"aria-label="Pause""#,
             r#"aria-label="Step""#,
             r#"aria-label="Speed""#,
             r#"aria-label="Menu""#,

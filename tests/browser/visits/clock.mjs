@@ -94,7 +94,7 @@ async function pastedBehind(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await enter(visitor, "etcdctl put a 1");
-  await visitor.page.locator(".row.waiting").getByText("Simulation paused.").waitFor();
+  await visitor.page.locator(".row.waiting").getByText("Stepping, so commands wait.").waitFor();
   await visitor.paste("etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/x/ca.crt get a");
   await visitor.page.getByText(/removed certificate options/).waitFor();
   await visitor.page.keyboard.press("Enter");

@@ -215,8 +215,6 @@ async function typingWhileLinkLoads(browser, base) {
     await page.waitForFunction(
       () => document.querySelector(".learn:not([data-prerendered]) #command")?.value === "echo dra",
     );
-    // A shared session opens with its clock paused.
-    await page.getByRole("button", { name: "Run until response" }).click();
     await output(page, "me");
   });
 }

@@ -43,7 +43,7 @@ async function replaces(browser, base) {
 /** A line with certificates gets its card also while another command waits. */
 async function pastes(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
-  await visitor.button("Pause").click();
+  await visitor.pause();
   await visitor.prompt().focus();
   await visitor.page.keyboard.type("etcdctl put a 1\n");
   await visitor.until(async () => (await visitor.shellState()) === "running", "nothing waits");

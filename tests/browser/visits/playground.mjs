@@ -154,7 +154,7 @@ async function watchInTour(browser, base) {
 
 async function startingLock(browser, base) {
   const learner = await openPlayground(browser, base);
-  await learner.button("Pause").click();
+  await learner.pause();
   await learner.enter("lock job", "lock");
   await learner.enter("echo not queued", /^not queued$/);
   await learner.leave();

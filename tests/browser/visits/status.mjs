@@ -66,7 +66,7 @@ async function pauseMeansPause(browser, base) {
   await visitor.until(async () => (await visitor.commands()) === 1, "the line was not taken");
   await visitor.keepDrawing(300);
   assert.equal((await visitor.state()).time, time, "time moved");
-  await visitor.page.locator(".row.waiting").getByText("Simulation paused.").waitFor();
+  await visitor.page.locator(".row.waiting").getByText("Stepping, so commands wait.").waitFor();
   await visitor.button("Step").click();
   const stepped = (await visitor.state()).time;
   assert.ok(stepped > time && stepped < time + 20_000, `a step of ${stepped - time} µs`);
@@ -77,7 +77,7 @@ async function pauseMeansPause(browser, base) {
   const answered = (await visitor.state()).time;
   await visitor.keepDrawing(200);
   assert.equal((await visitor.state()).time, answered, "it stands again");
-  await visitor.byTestId("time-label").getByText(/^Paused at \d+:\d\d\.\d{3}$/).waitFor();
+  await visitor.byTestId("time-label").getByText(/^Stepping \d+:\d\d\.\d{3}$/).waitFor();
   await visitor.leave();
 }
 

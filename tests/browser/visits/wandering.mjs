@@ -64,7 +64,7 @@ async function rewindSlider(browser, base) {
   await student.byTestId("scrubber").fill("605");
   await student.page.locator(".time-bar__moment").getByText("infra1 killed").waitFor();
   await student.byTestId("scrubber").press("ArrowLeft");
-  await student.page.locator(".time-bar__moment").getByText("ago revision 2").waitFor();
+  await student.page.locator(".time-bar__moment").getByText("Rewound revision 2").waitFor();
   const entries = async (selector) => (await student.page.locator(selector).allInnerTexts()).join();
   assert.doesNotMatch(await entries(".entry:not([data-later])"), /later|killed/);
   assert.match(await entries(".entry[data-later]"), /killed[^]*later/);

@@ -1,7 +1,8 @@
 //! Tests for when virtual time passes, and how fast.
 
+use playground_logic::scene::PlaygroundScene;
 use ui_base::platform::route::Mode;
-use ui_host::host::{Session, Speed, TimeState};
+use ui_host::host::{Session, Speed, TimeState, initial_session};
 use units::{Micros, Term};
 
 use super::user::{SHELL, User};
@@ -32,7 +33,7 @@ fn run_until_response_gives_up_after_a_minute() {
     let user = User::in_paused_workbench();
     user.submit("etcdctl --endpoints=https://127.0.0.1:2379 watch a");
     let waiting = user.screen().first(".row.waiting");
-    waiting.assert_contains("Simulation paused.");
+    waiting.assert_contains("Stepping, so commands wait.");
     user.set_clock(|clock| clock.speed = Speed(100_000));
     let start = user.now();
     user.run_until_response(SHELL);
@@ -69,7 +70,7 @@ fn clock_waits_for_typing_only_after_an_election_has_ended() {
     user.set_typing(true);
     user.wait_until(|| user.time_state() == TimeState::WaitingForTyping);
     assert!(matches!(user.read(Session::health).leader, Some(1 | 2)));
-    assert_eq!(user.text_of("time-label"), "Waits while you type");
+    assert_eq!(user.text_of("time-label"), "Paused as you type");
     user.assert_time_stands_still();
     user.set_typing(false);
     assert_eq!(user.wait(SECOND), SECOND);
@@ -107,5 +108,122 @@ fn api_command_times_out_on_a_paused_clock_until_a_quorum_returns() {
     user.advance(Micros::from_secs(5));
     let succeeded = user.call_api(put);
     assert_eq!((succeeded.stdout, succeeded.exit), ("OK\n".into(), Some(0)));
+    user.assert_time_stands_still();
+}
+
+fn in_paused_playground() -> User {
+    let user = User::in_playground();
+    user.play_or_pause();
+    user.wait_for_clock_to_stop();
+    user
+}
+
+/// Submits a line, and returns the virtual time for which the paused clock then runs.
+#[track_caller]
+fn play_out(user: &User, line: &str) -> Micros {
+    let start = user.now();
+    user.submit(line);
+    user.wait_until(|| {
+        assert_eq!(user.time_state(), TimeState::Paused);
+        !user.clock().is_running()
+    });
+    user.now().since(start)
+}
+
+#[test]
+fn paused_playground_plays_out_commands_but_no_idle_time() {
+    let user = in_paused_playground();
+    assert_eq!(play_out(&user, "echo hello"), Micros::ZERO);
+    assert!(play_out(&user, "lease grant 2") < Micros::from_ms(100));
+    assert!(user.last_output().contains("granted"));
+    user.assert_time_stands_still();
+    assert!(user.text_of("time-label").starts_with("Paused "));
+    assert_eq!(play_out(&user, "sleep 30").as_secs(), 30);
+}
+
+#[test]
+fn failover_in_a_scene_plays_out_in_about_three_seconds() {
+    let user = User::in_playground();
+    let scene = PlaygroundScene::from_name("discovery").expect("the scene exists");
+    user.open_scene(scene, initial_session::tour_config());
+    user.assert_time_stands_still();
+    user.submit("sim kill infra1");
+    let mut frames = 0;
+    user.wait_until(|| {
+        frames += 1;
+        !user.clock().is_running()
+    });
+    assert!((75..=225).contains(&frames), "{frames} frames of 20 ms");
+    assert!(matches!(user.read(Session::health).leader, Some(1 | 2)));
+    user.assert_time_stands_still();
+}
+
+#[test]
+fn repaired_member_catches_up_on_a_paused_clock() {
+    for (fault, repair) in [
+        ("sim kill infra1", "sim restart infra1"),
+        ("sim isolate infra1", "sim heal"),
+    ] {
+        let user = in_paused_playground();
+        play_out(&user, fault);
+        play_out(&user, "etcdctl put s 1 --endpoints=127.0.0.1:22379");
+        assert_eq!(user.last_output(), "OK\n");
+        play_out(&user, repair);
+        let members = &user.cluster().members;
+        assert_eq!(members[0].commit, members[1].commit, "{repair}");
+    }
+}
+
+#[test]
+fn cluster_without_a_quorum_is_settled() {
+    let user = in_paused_playground();
+    assert!(play_out(&user, "sim kill infra1; sim kill infra2") < Micros::from_secs(2));
+}
+
+#[test]
+fn endless_command_plays_out_for_ten_seconds() {
+    let user = in_paused_playground();
+    let elapsed = play_out(&user, "while true; do sleep 1; done");
+    assert_eq!(elapsed.as_secs(), 10);
+}
+
+#[test]
+fn pause_lets_a_request_finish_and_stops_a_sleep() {
+    for (line, is_finished) in [("put a 1", true), ("sleep 60", false)] {
+        let user = User::in_playground();
+        user.submit(line);
+        user.wait(Micros::from_ms(20));
+        user.play_or_pause();
+        user.wait_for_clock_to_stop();
+        assert_eq!(!user.is_command_running(), is_finished, "{line}");
+    }
+}
+
+#[test]
+fn commands_wait_while_stepping_until_play() {
+    let user = in_paused_playground();
+    user.submit("sim pause");
+    user.submit("put a 1");
+    user.assert_time_stands_still();
+    assert!(user.text_of("time-label").starts_with("Stepping "));
+    user.play_or_pause();
+    assert_eq!(user.time_state(), TimeState::Running);
+}
+
+#[test]
+fn shared_session_opens_paused_and_answers_commands() {
+    let user = User::open(Mode::Workbench);
+    user.open_foreign_session(initial_session::new_session());
+    user.assert_time_stands_still();
+    play_out(&user, "etcdctl put hello phone");
+    assert_eq!(user.last_output(), "OK\n");
+}
+
+#[test]
+fn undo_ends_the_settling_of_the_undone_fault() {
+    let user = in_paused_playground();
+    user.submit("sim kill infra1");
+    user.wait(Micros::from_ms(200));
+    assert!(user.undo());
     user.assert_time_stands_still();
 }

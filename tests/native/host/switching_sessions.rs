@@ -111,7 +111,7 @@ fn lesson_has_its_own_clock() {
             user.set_clock(PlaybackClock::pause);
         }
         user.open_lesson(&lesson_text("partition"), 0);
-        assert!(user.text_of("time-label").starts_with("Time waits at "));
+        assert!(user.text_of("time-label").starts_with("Paused "));
         user.assert_time_stands_still();
 
         user.submit("etcdctl put typed 1");

@@ -1,4 +1,4 @@
-//! The label that says whether time is running, paused or waiting for the user.
+//! The label that says whether time is running, paused or stepping, and what time it is.
 
 use yew::prelude::*;
 
@@ -26,19 +26,25 @@ pub struct Props {
 /// The text follows the animation frames, so the parent need not render again when the clock changes.
 #[component]
 pub fn TimeLabel(props: &Props) -> Html {
-    let node = use_node_ref();
+    let nodes = [use_node_ref(), use_node_ref()];
     // Later values are written directly to the DOM, so the text that Yew renders must never change.
     let initial_text = use_memo((), |()| describe_time(props));
-    let (animated, props) = (node.clone(), props.clone());
+    let (animated, props) = (nodes.clone(), props.clone());
     use_animation(&props.host.clone(), move |frame| {
         if frame.update_texts {
-            browser::set_text(&animated, &describe_time(&props));
+            let (state, detail) = describe_time(&props);
+            browser::set_text(&animated[0], state);
+            browser::set_text(&animated[1], &detail);
         }
     });
-    html! { <span ref={node} class="time-label" data-testid="time-label">{ (*initial_text).clone() }</span> }
+    let ([state_node, detail_node], (state, detail)) = (nodes, (*initial_text).clone());
+    html! {
+        <span class="time-label" data-testid="time-label"><b ref={state_node}>{ state }</b>{ " " }<span ref={detail_node}>{ detail }</span></span>
+    }
 }
 
-fn describe_time(props: &Props) -> String {
+/// Returns the name of the state, and the time or the reason why it stands still.
+fn describe_time(props: &Props) -> (&'static str, String) {
     let (host, strings) = (&props.host, props.words.player());
     let (state, elapsed) = (host.time_state(), host.now().since(props.start));
     let is_slow = || {
@@ -50,13 +56,14 @@ fn describe_time(props: &Props) -> String {
     } else {
         format_minutes_seconds(elapsed)
     };
+    let [running, paused, stepping, past] = strings.time_states;
     match state {
-        TimeState::Running => (strings.running_at)(&time),
-        TimeState::Paused => (strings.paused_at)(&time),
-        TimeState::Waiting => (strings.waiting_at)(&time),
-        TimeState::WaitingForTyping => strings.paused_for_typing.to_owned(),
-        TimeState::WaitingForFirstCommand => strings.paused_until_command.to_owned(),
-        TimeState::LookingAhead => strings.looking_ahead.to_owned(),
-        TimeState::Past => (strings.looking_back_at)(&time),
+        TimeState::Running => (running, time),
+        TimeState::Paused => (paused, time),
+        TimeState::Stepping => (stepping, time),
+        TimeState::WaitingForTyping => (paused, strings.paused_for_typing.to_owned()),
+        TimeState::WaitingForFirstCommand => (paused, strings.paused_until_command.to_owned()),
+        TimeState::LookingAhead => (paused, strings.looking_ahead.to_owned()),
+        TimeState::Past => (past, time),
     }
 }

@@ -126,6 +126,13 @@ impl Session {
             .is_some_and(|shell| self.scene.keeps_running(shell))
     }
 
+    /// Returns whether the command in `shell` may never end, as a watch or an endless loop does.
+    pub fn is_occupied(&self, shell: &str) -> bool {
+        self.scene
+            .shell(shell)
+            .is_some_and(|shell| self.scene.is_occupied(shell))
+    }
+
     /// Returns the input that copies the shell `original`, and the name of the copy. It reuses a shell
     /// only if that holds nothing of the user's.
     pub fn shell_copy(&self, original: &str) -> (Input, String) {

@@ -14,6 +14,10 @@ texts! {
 
     pause: &'static str = "Pause", "暂停";
 
+    pause_title: &'static str =
+        "Pause idle time, such as a lease’s countdown. Commands and faults still play out.",
+        "暂停空闲的时间，例如租约倒计时。命令和故障仍会执行完。";
+
     step: &'static str = "Step", "单步";
 
     step_title: &'static str =
@@ -66,10 +70,12 @@ texts! {
         "No member can win a majority of votes. Restart a member or repair the network.",
         "没有成员能获得多数票。请先重启成员或修复网络。";
 
-    /// Shown under a pending command while the simulation is paused.
-    paused: &'static str = "Simulation paused.", "模拟已暂停。";
+    /// Shown under a pending command while time stands still. Takes whether the clock is stepping.
+    blocked: fn(bool) -> &'static str =
+        |is_stepping| if is_stepping { "Stepping, so commands wait." } else { "Paused." },
+        |is_stepping| if is_stepping { "单步中，命令会等待。" } else { "已暂停。" };
 
-    /// Follows the paused message if "Run until response" timed out. Takes the seconds that it
+    /// Follows that message if "Run until response" timed out. Takes the seconds that it
     /// waited.
     no_response: fn(&str) -> String =
         |seconds| format!("No response after {seconds} s."),

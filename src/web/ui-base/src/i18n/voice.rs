@@ -6,9 +6,8 @@ use crate::platform::announce::Verbosity;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PresentPlayback {
     Running,
-    /// Paused until the lesson's next command.
-    AutoPaused,
     Paused,
+    Stepping,
 }
 
 texts! {
@@ -41,13 +40,13 @@ texts! {
     back_to_present: fn(PresentPlayback) -> &'static str =
         |now| match now {
             PresentPlayback::Running => "Back to the present. Simulation running.",
-            PresentPlayback::AutoPaused => "Back to the present. Time waits for your next command.",
-            PresentPlayback::Paused => "Back to the present. Simulation paused. Press Play to resume.",
+            PresentPlayback::Paused => "Back to the present. Simulation paused.",
+            PresentPlayback::Stepping => "Back to the present. Stepping. Press Play to resume.",
         },
         |now| match now {
             PresentPlayback::Running => "已回到现在，模拟运行中。",
-            PresentPlayback::AutoPaused => "已回到现在，时间在等你的下一条命令。",
-            PresentPlayback::Paused => "已回到现在，模拟已暂停。按“播放”继续。",
+            PresentPlayback::Paused => "已回到现在，模拟已暂停。",
+            PresentPlayback::Stepping => "已回到现在，单步中。按“播放”继续。",
         };
 
     /// Announced after switching branches. Takes the branch, and whether it is playing.

@@ -57,14 +57,11 @@ ui_base::texts! {
     paused: &'static str = "Time waits while you read.", "你阅读时，时间会等你。";
     recap: &'static str = "In short", "本课回顾";
 
-    running_at: fn(&str) -> String = |time| format!("Running {time}"), |time| format!("运行中 {time}");
-    paused_at: fn(&str) -> String = |time| format!("Paused at {time}"), |time| format!("已暂停 {time}");
-    waiting_at: fn(&str) -> String = |time| format!("Time waits at {time}"), |time| format!("时间停在 {time}");
-    looking_back_at: fn(&str) -> String = |time| format!("Looking back at {time}"), |time| format!("回看 {time}");
-    looking_ahead: &'static str = "Waits while you look ahead", "查看未来时，时间不走";
-
-    paused_for_typing: &'static str = "Waits while you type", "输入时，时间不走";
-    paused_until_command: &'static str = "Starts with your first command", "从第一条命令开始计时";
+    time_states: [&'static str; 4] = ["Running", "Paused", "Stepping", "Rewound"], ["运行中", "已暂停", "单步中", "已回退"];
+    /// These three follow *Paused*, in place of the time.
+    looking_ahead: &'static str = "to look ahead", "正在看未来";
+    paused_for_typing: &'static str = "as you type", "正在输入";
+    paused_until_command: &'static str = "until your first command", "第一条命令起计时";
     elected: fn(&str) -> String = |member| format!("{member} elected"), |member| format!("{member} 当选");
     now: &'static str = "Now", "现在";
     ago: fn(&str) -> String = |seconds| format!("{seconds} s ago"), |seconds| format!("{seconds} 秒前");

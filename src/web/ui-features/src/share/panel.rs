@@ -195,7 +195,7 @@ pub fn ShareButton(props: &Props) -> Html {
             regenerate.emit(SharedSession::new(
                 &host,
                 view.clone(),
-                host.edit_for_script(),
+                host.edit_for_script() + &host.scene_for_script(),
             ));
         })
     };

@@ -129,8 +129,18 @@ impl GoalRun {
     }
 }
 
-/// A period during which a lesson's clock runs. The clock pauses again once no command is running
-/// and the player has reached its goal.
+/// The virtual time after which a [`LessonRun`] ends even if a command is still running.
+const LESSON_RUN_TIMEOUT: Micros = Micros::from_secs(120);
+
+/// The times between which the playground waits for its cluster to settle after an action.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Settling {
+    pub(super) not_before: Micros,
+    pub(super) deadline: Micros,
+}
+
+/// A period during which a paused clock runs. In a lesson, it ends once no command is running and
+/// the player has reached its goal. In the playground, it ends once the cluster has settled.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonRun {
     /// The virtual time at which the lesson's command was submitted.
@@ -138,9 +148,19 @@ pub struct LessonRun {
     /// The virtual time at which the clock pauses even if expectations are still unmet.
     pub deadline: Micros,
     pub pace: Pace,
+    pub(super) settling: Option<Settling>,
 }
 
 impl LessonRun {
+    pub(super) fn new(started_at: Micros, now: Micros, pace: Pace) -> Self {
+        Self {
+            started_at,
+            deadline: now + LESSON_RUN_TIMEOUT,
+            pace,
+            settling: None,
+        }
+    }
+
     /// Returns the virtual time left until the expectations are next checked.
     pub fn time_to_next_check(&self, now: Micros) -> Micros {
         session::play::time_to_next_poll(self.started_at, now)
@@ -155,13 +175,16 @@ struct StateBeforeRewind {
 }
 
 /// The playback state and speed settings that control how virtual time advances.
+///
+/// The time bar says *Running* if `playing` is set, *Paused* if `auto_pauses` is, and otherwise *Stepping*.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PlaybackClock {
     /// Whether virtual time advances continuously.
     pub playing: bool,
-    /// Whether the clock is paused only until the next command. Lessons use this to wait while the
-    /// user reads.
+    /// Whether the clock is paused only until the user's next action.
     pub auto_pauses: bool,
+    /// Whether a presenter's fault waits for the next click.
+    pub(super) holds_fault: bool,
     /// The conditions for which a lesson's clock is temporarily running, if any.
     pub lesson_run: Option<LessonRun>,
     before_rewind: Option<StateBeforeRewind>,
@@ -194,6 +217,7 @@ impl Default for PlaybackClock {
         Self {
             playing: true,
             auto_pauses: false,
+            holds_fault: false,
             lesson_run: None,
             before_rewind: None,
             gave_up_after: None,
@@ -236,7 +260,7 @@ impl PlaybackClock {
     pub fn for_session(playing: bool, is_lesson: bool) -> Self {
         Self {
             playing: playing && !is_lesson,
-            auto_pauses: is_lesson,
+            auto_pauses: is_lesson || !playing,
             ..Self::default()
         }
     }
@@ -255,13 +279,23 @@ impl PlaybackClock {
 
     /// Starts advancing toward a goal, replacing any run in progress.
     pub fn start_goal_run(&mut self, goal_run: GoalRun) {
-        self.gave_up_after = None;
+        (self.gave_up_after, self.holds_fault) = (None, false);
         self.goal_run = Some(goal_run);
     }
 
-    /// Pauses the clock and cancels every run and slowdown in progress.
+    pub(super) fn settling(&self) -> Option<Settling> {
+        self.lesson_run.as_ref()?.settling
+    }
+
+    /// Cancels the runs whose goals and deadlines belong to a history that was just replaced.
+    pub(super) fn forget_history(&mut self) {
+        (self.goal_run, self.slowed_for, self.holds_fault) = (None, None, false);
+        self.lesson_run.take_if(|run| run.settling.is_some());
+    }
+
+    /// Stops the clock for commands too, as `sim pause` does. Cancels every run and slowdown in progress.
     pub fn pause(&mut self) {
-        (self.playing, self.auto_pauses) = (false, false);
+        (self.playing, self.auto_pauses, self.holds_fault) = (false, false, false);
         (self.goal_run, self.lesson_run, self.slowed_for) = (None, None, None);
         (self.gave_up_after, self.stage_speed, self.is_voting) = (None, None, false);
     }

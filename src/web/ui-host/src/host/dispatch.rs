@@ -106,6 +106,7 @@ impl Host {
             UiCommand::Heal => self.heal(),
             UiCommand::StayInTour => self.guide(GuideAction::Stay),
             UiCommand::Continue => self.guide(GuideAction::Continue),
+            UiCommand::NextSlide if self.release_fault() => DONE,
             UiCommand::NextSlide => self.guide(GuideAction::NextSlide),
             UiCommand::PreviousSlide => self.guide(GuideAction::PreviousSlide),
         }
@@ -209,10 +210,7 @@ impl Host {
 
     fn toggle_playback(&self) -> Outcome {
         self.require_playground()?;
-        self.set_clock(|clock| match clock.is_running() {
-            true => clock.pause(),
-            false => clock.play(),
-        });
+        self.play_or_pause();
         DONE
     }
 

@@ -303,10 +303,6 @@ impl Host {
         self.apply(Input::Interrupt {
             shell: shell.to_owned(),
         });
-        // A lock releases its key before it exits.
-        if self.scene().is_some() {
-            self.run_lesson_clock_for_command();
-        }
     }
 
     /// Returns whether a shell has enough queued commands that time should advance as fast as
@@ -389,7 +385,7 @@ impl Host {
     }
 
     /// Submits command lines to the session. If the clock is running, it slows down for a single
-    /// command's response. A clock that the user paused stays paused.
+    /// command's response. While stepping, the command waits.
     pub(super) fn submit_to_session(&self, shell: &str, lines: String) {
         if lines.contains(".go") {
             self.save_mentioned_programs(&lines);
@@ -400,11 +396,11 @@ impl Host {
             shell: shell.to_owned(),
             line: lines,
         };
-        self.wait_after_fault(&input);
-        let result = self.inner.session.borrow_mut().apply_input(input);
+        let result = self.inner.session.borrow_mut().apply_input(input.clone());
         if let Err(error) = result {
             return self.print_action_error(shell, error);
         }
+        self.play_out(&input);
         if !self.is_command_running(shell) && !self.has_interactive_request() {
             return;
         }

@@ -11,9 +11,6 @@ use session::{
 use ui_base::platform::browser;
 use units::Micros;
 
-/// The virtual time after which a lesson's clock stops even if a command is still running.
-const LESSON_RUN_TIMEOUT: Micros = Micros::from_secs(120);
-
 /// Returns the playback speed for the traffic in flight, and how long the animation pauses when a
 /// write is committed.
 fn speed_and_commit_pause(traffic: Traffic, pace: Pace) -> (Speed, Micros) {
@@ -39,11 +36,8 @@ impl Host {
             .with_step_player(|player, _| player.playing_since())
             .flatten();
         let running_since = clock.lesson_run.as_ref().map(|run| run.started_at);
-        let run = LessonRun {
-            started_at: playing_since.or(running_since).unwrap_or(now),
-            deadline: now + LESSON_RUN_TIMEOUT,
-            pace: clock.lesson_pace(),
-        };
+        let started_at = playing_since.or(running_since).unwrap_or(now);
+        let run = LessonRun::new(started_at, now, clock.lesson_pace());
         let run = Some(run).filter(|run| !self.is_lesson_run_complete(run));
         if !clock.playing {
             self.set_clock(|clock| (clock.auto_pauses, clock.lesson_run) = (true, run));
@@ -58,16 +52,20 @@ impl Host {
                 player.is_playing()
             })
         };
-        self.are_input_queues_empty()
-            && run.time_to_next_check(self.now()) == POLL_INTERVAL
-            && !self.read(Session::has_work_in_progress)
+        if !self.are_input_queues_empty() || run.time_to_next_check(self.now()) != POLL_INTERVAL {
+            return false;
+        }
+        if let Some(settling) = run.settling {
+            return self.is_settled(settling, run.started_at);
+        }
+        !self.read(Session::has_work_in_progress)
             && !self.has_interactive_request()
             && !self.has_playground_traffic()
             && is_playing() != Some(true)
             && !self.read(session::play::is_delivering_events)
     }
 
-    /// In the playground, a command has effects after its response: the followers learn of the commit, and the next
+    /// In a demonstration, a command has effects after its response: the followers learn of the commit, and the next
     /// waiter takes a lock.
     fn has_playground_traffic(&self) -> bool {
         (self.scene().is_some() || self.is_playground_shown())
@@ -94,7 +92,9 @@ impl Host {
 
     /// Runs a clock that is waiting for the reader, for a command that they entered.
     pub(super) fn run_lesson_clock_for_command(&self) {
-        if self.clock().auto_pauses {
+        if self.has_playground_clock() && !self.has_manual_clock() {
+            self.settle(Micros::ZERO);
+        } else if self.clock().auto_pauses {
             self.drop_interrupted_playback();
             self.run_lesson_clock();
         }

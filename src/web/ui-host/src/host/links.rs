@@ -72,6 +72,7 @@ async fn open_link_with(
         host.open_foreign_session(playback.into_session());
         set_link_question(host, &question);
         host.restore_edit_from_script(&script);
+        host.restore_scene_from_script(&script);
     }
     // A reload opens an unchanged shared session from its link again.
     let stays_dismissed = opened && super::sessions::was_notice_dismissed_for(source);

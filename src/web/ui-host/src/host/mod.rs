@@ -38,6 +38,7 @@ mod saved;
 mod session_origin;
 mod session_switch;
 mod sessions;
+mod settling;
 mod subscriptions;
 mod time_state;
 mod time_travel;
@@ -244,7 +245,7 @@ impl Host {
         match self.try_apply(input.clone()) {
             Err(Refusal::Past(_)) => self.defer_until_fork(DeferredAction::Input(input)),
             Err(error) => self.report_rejected_action(error),
-            Ok(()) => {}
+            Ok(()) => self.play_out(&input),
         }
     }
 
@@ -264,7 +265,6 @@ impl Host {
         if let Input::Fault(_) | Input::Interrupt { .. } = input {
             self.round_up_to_millisecond();
         }
-        self.wait_after_fault(&input);
         let ends_input = matches!(input, Input::EndOfInput { .. });
         let result = self.inner.session.borrow_mut().apply_input(input);
         if ends_input {

@@ -154,6 +154,7 @@ impl Host {
                 let clock = self.inner.clock.borrow();
                 stamp
                     .flag(clock.is_advancing())
+                    .flag(clock.auto_pauses)
                     .flag(self.is_learn_view())
                     .u64(clock.gave_up_after.map_or(0, |span| span.0));
             }

@@ -1,7 +1,7 @@
-//! The playground while a teacher presents: a prepared demonstration follows the clicker, and time waits
-//! after a fault.
+//! The playground while a teacher presents: a prepared demonstration follows the clicker, and a fault
+//! waits for the next click.
 
-use super::{Host, Input, PlaybackClock};
+use super::{Host, PlaybackClock, Session};
 use session::play::{Demonstration, DemonstrationStep};
 use sim::{Fault, LinkFault, MachineFault, ProcessFault};
 use ui_base::platform::browser;
@@ -83,29 +83,36 @@ impl Host {
         self.panel_state(RETURNED_KEY).parse() == Ok(self.input_count())
     }
 
-    /// Makes time wait after a fault, so that the teacher can talk before the cluster reacts. A repair makes it run
-    /// again, since otherwise it would show nothing.
-    pub(super) fn wait_after_fault(&self, input: &Input) {
-        if !browser::is_presenting()
-            || !self.is_playground_shown()
-            || self.serves_external_clients()
-        {
-            return;
-        }
-        let faults = match input {
-            Input::Fault(fault) => vec![fault.clone()],
-            Input::Submit { line, .. } => self
-                .read(|session| session.parse_faults(line))
-                .unwrap_or_default(),
-            _ => Vec::new(),
-        };
+    /// Pauses a running playground, so that nothing happens while the teacher talks.
+    pub fn pause_for_presentation(&self) {
         let clock = self.clock();
-        match faults.last().map(is_repair) {
-            Some(false) if clock.playing => self.set_clock(PlaybackClock::wait_for_reader),
-            Some(true) if clock.auto_pauses && self.setup_input_count() == 0 => {
-                self.set_clock(PlaybackClock::play);
-            }
-            _ => {}
+        if clock.playing && !clock.has_external_clients && !self.read(Session::is_guided) {
+            self.set_clock(PlaybackClock::wait_for_reader);
         }
+    }
+
+    /// Pauses the clock after a presenter's fault, so that they can talk before the cluster reacts. Returns
+    /// whether it did. A repair is not held, since it would show nothing.
+    pub(super) fn hold_fault(&self, faults: &[Fault]) -> bool {
+        let clock = self.clock();
+        let holds = browser::is_presenting()
+            && (clock.playing || clock.auto_pauses)
+            && faults.last().is_some_and(|fault| !is_repair(fault));
+        if holds {
+            self.set_clock(|clock| {
+                clock.wait_for_reader();
+                clock.holds_fault = true;
+            });
+        }
+        holds
+    }
+
+    /// Lets a held fault play out. Returns whether there was one.
+    pub(super) fn release_fault(&self) -> bool {
+        let was_held = self.clock().holds_fault;
+        if was_held {
+            self.play_out_fault();
+        }
+        was_held
     }
 }

@@ -11,6 +11,8 @@ const UNDONE_KEY: &str = "undone";
 /// The panel state with the scene's name, and the number of inputs that set it up. A prepared cluster has
 /// an empty name.
 pub(super) const SCENE_KEY: &str = "scene";
+/// Starts the line with that state in a link's script. Older versions read it as a comment.
+const SCRIPT_PREFIX: &str = "#scene ";
 /// The panel state with the name of the untouched scene that this session replaced. Undo builds it again.
 const REPLACED_KEY: &str = "replaced";
 
@@ -20,8 +22,8 @@ impl Host {
         self.start_over(Session::with_ready_cluster(config));
     }
 
-    /// Switches to a new cluster on which the scene's commands have run. Its clock runs only for
-    /// commands, so that no lease expires while the user reads.
+    /// Switches to a new cluster on which the scene's commands have run. Its clock is
+    /// paused, so that no lease expires while the user reads.
     pub fn open_scene(&self, scene: PlaygroundScene, config: sim::Config) {
         match scene.build(config) {
             Ok(session) => self.start_over(session),
@@ -55,6 +57,25 @@ impl Host {
     /// Returns the scene that the active session began with.
     pub fn scene(&self) -> Option<PlaygroundScene> {
         PlaygroundScene::from_name(self.panel_state(SCENE_KEY).split_once(' ')?.0)
+    }
+
+    /// Returns the line that a link's script needs in order to show the scene's title and task, if there is a scene.
+    pub fn scene_for_script(&self) -> String {
+        let line = |_| format!("{SCRIPT_PREFIX}{}\n", self.panel_state(SCENE_KEY));
+        self.scene().map(line).unwrap_or_default()
+    }
+
+    pub(super) fn restore_scene_from_script(&self, script: &str) {
+        let mut lines = script.lines();
+        let state = lines.find_map(|line| line.strip_prefix(SCRIPT_PREFIX)?.split_once(' '));
+        if let Some((name, count)) = state
+            && PlaygroundScene::from_name(name).is_some()
+            && count
+                .parse()
+                .is_ok_and(|count: usize| count <= self.input_count())
+        {
+            self.set_panel_state(SCENE_KEY, format!("{name} {count}"));
+        }
     }
 
     pub(super) fn setup_input_count(&self) -> usize {

@@ -29,10 +29,7 @@ impl InactiveSession {
     /// Wraps a session that has not been displayed yet. `playing` sets whether its clock runs once
     /// it is active, except in a lesson that pauses between steps.
     pub(super) fn new(session: Session, terminal: TerminalState, playing: bool) -> Self {
-        let is_paused_scene =
-            !playing && !saved::read_state(&terminal.drafts, super::reset::SCENE_KEY).is_empty();
-        let clock =
-            PlaybackClock::for_session(playing, session.waits_for_reader() || is_paused_scene);
+        let clock = PlaybackClock::for_session(playing, session.waits_for_reader());
         Self {
             document: Document::new(&session),
             session,

@@ -17,10 +17,10 @@ const OPEN_DIALOG_SELECTOR: &str = ".dialog:is(:popover-open, [open])";
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimeState {
     Running,
-    /// The user has stopped time, and commands wait too.
+    /// Idle time stands still, but the user's next action plays out.
     Paused,
-    /// Time stands still while the user reads or talks, and runs for the next command.
-    Waiting,
+    /// Commands wait too.
+    Stepping,
     /// A command is being typed, and a lease must not expire meanwhile.
     WaitingForTyping,
     /// A challenge's timer starts with its first command.
@@ -48,13 +48,17 @@ impl Host {
             TimeState::Past
         } else if self.is_looking_ahead() {
             TimeState::LookingAhead
-        } else if !self.inner.clock.borrow().is_advancing() {
-            match self.inner.clock.borrow().auto_pauses {
-                true => TimeState::Waiting,
-                false => TimeState::Paused,
-            }
         } else {
-            self.reason_to_wait().unwrap_or(TimeState::Running)
+            let clock = self.clock();
+            // The playground keeps its state while an action or a skip plays out.
+            let keeps_state = !clock.playing && self.has_playground_clock();
+            if clock.is_advancing() && !keeps_state {
+                self.reason_to_wait().unwrap_or(TimeState::Running)
+            } else if clock.auto_pauses || clock.playing || clock.has_external_clients {
+                TimeState::Paused
+            } else {
+                TimeState::Stepping
+            }
         }
     }
 
@@ -115,7 +119,7 @@ impl Host {
     pub(super) fn reason_to_wait(&self) -> Option<TimeState> {
         let (clock, typing) = (self.inner.clock.borrow(), &self.inner.attention);
         if self.is_waiting_for_dialog() || self.is_waiting_for_explanation() {
-            Some(TimeState::Waiting)
+            Some(TimeState::Paused)
         } else if typing.is_looking_ahead.get()
             && clock.goal_run.is_none()
             && !clock.has_external_clients

@@ -72,8 +72,7 @@ impl Host {
         self.begin_navigation();
         self.update_document();
         let has_changed = change(&mut self.inner.session.borrow_mut());
-        // A jump's goal and deadline belong to the history that was just replaced.
-        self.set_clock(|clock| (clock.goal_run, clock.slowed_for) = (None, None));
+        self.set_clock(PlaybackClock::forget_history);
         has_changed
     }
 }

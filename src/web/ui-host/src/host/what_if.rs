@@ -63,7 +63,7 @@ impl Host {
         self.inner.session.borrow_mut().adopt_branch(replay, name)?;
         self.discard_queued_commands();
         self.begin_navigation();
-        self.set_clock(|clock| (clock.goal_run, clock.slowed_for) = (None, None));
+        self.set_clock(PlaybackClock::forget_history);
         if was_past {
             self.set_clock(PlaybackClock::restore_after_rewind);
         }

@@ -10,7 +10,7 @@ use ui_base::{
     i18n::Strings,
     platform::announce::Announcement,
 };
-use ui_host::host::{Host, Session};
+use ui_host::host::{Host, Session, TimeState};
 use units::Micros;
 
 /// The virtual time after which screen readers announce that a command is still waiting.
@@ -45,7 +45,7 @@ pub(super) fn render_status_row(
             <div class="row waiting" data-kind="waiting" aria-live="off">
                 <i class="spinner" />
                 <b class="text">
-                    if is_blocked { { all_strings.bar.paused }{ " " } }
+                    if is_blocked { { describe_blockage(host, all_strings) }{ " " } }
                     if let Some(span) = host.clock().gave_up_after.filter(|_| is_blocked) { { (all_strings.bar.no_response)(&span.as_secs().to_string()) }{ " " } }
                     { wait_reason(shell, all_strings) }
                     if queued > 0 { { " " }{ (strings.queued)(queued) } }
@@ -60,6 +60,11 @@ pub(super) fn render_status_row(
             </div>
         </>
     }
+}
+
+/// Names the state of a clock that keeps a command from finishing.
+fn describe_blockage(host: &Host, strings: &Strings) -> &'static str {
+    (strings.bar.blocked)(host.time_state() == TimeState::Stepping)
 }
 
 /// Returns the screen reader text for a busy shell, including what Enter does. It is empty while
@@ -81,7 +86,7 @@ fn busy_shell_screen_reader_text(host: &Host, shell: &Shell, strings: &'static S
         None => None,
     };
     let enter = enter.map(|action| (strings.voice.enter)(&action));
-    let paused = paused.then(|| strings.bar.paused.to_owned());
+    let paused = paused.then(|| describe_blockage(host, strings).to_owned());
     let parts = match shell.state {
         ShellState::Reading => [
             Some(strings.terminal().reading.to_owned()),

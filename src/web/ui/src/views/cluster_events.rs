@@ -35,8 +35,8 @@ struct ObservedState {
     past: bool,
     /// Whether time is running.
     playing: bool,
-    /// Whether time is paused only until the lesson's next command.
-    waits_for_lesson: bool,
+    /// Whether time is paused only until the next command.
+    auto_pauses: bool,
     at: Position,
 }
 
@@ -47,7 +47,7 @@ impl ObservedState {
             branch: host.read(|session| session.branch_name().to_owned()),
             past: host.read(Session::is_in_past),
             playing: host.clock().playing,
-            waits_for_lesson: host.clock().auto_pauses,
+            auto_pauses: host.clock().auto_pauses,
             at: host.read(Session::position),
         }
     }
@@ -88,7 +88,8 @@ fn describe_changes(
     }
     let mut messages = Vec::new();
     // A user who pressed the play button already hears its new label.
-    let waits_for_lesson = previous.waits_for_lesson || now.waits_for_lesson;
+    let waits_for_lesson =
+        (previous.auto_pauses || now.auto_pauses) && !host.has_playground_clock();
     if previous.playing != now.playing
         && !now.past
         && !waits_for_lesson
@@ -133,10 +134,10 @@ fn describe_seek(
         return (voice.on_branch)(&now.branch, now.playing);
     }
     if previous.past && !now.past {
-        let time = match (now.playing, now.waits_for_lesson) {
+        let time = match (now.playing, now.auto_pauses) {
             (true, _) => PresentPlayback::Running,
-            (false, true) => PresentPlayback::AutoPaused,
-            (false, false) => PresentPlayback::Paused,
+            (false, true) => PresentPlayback::Paused,
+            (false, false) => PresentPlayback::Stepping,
         };
         return (voice.back_to_present)(time).to_owned();
     }

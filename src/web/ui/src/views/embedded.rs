@@ -16,15 +16,23 @@ use ui_host::{
 };
 use ui_store::store::Store;
 
-/// With `?clock=manual`, every session's clock runs only for commands, as in a lesson.
+/// Pauses every session's clock if the URL has `clock=manual`, and at the start of a presentation.
 #[hook]
 pub(super) fn use_manual_clock(host: &Host) {
-    let host = host.clone();
+    let [host, presented] = [host.clone(), host.clone()];
     use_effect_with(host.session_id(), move |_| {
-        if Route::current().get(Param::Clock).as_deref() == Some("manual") {
+        if host.has_manual_clock() {
             host.set_clock(PlaybackClock::wait_for_reader);
         }
     });
+    use_effect_with(
+        (presented.session_id(), browser::is_presenting()),
+        move |(_, is_presenting)| {
+            if *is_presenting {
+                presented.pause_for_presentation();
+            }
+        },
+    );
 }
 
 /// Renders again when the embedding page changes `?view`, even if the clock stands still.

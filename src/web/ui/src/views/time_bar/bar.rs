@@ -1,15 +1,15 @@
-//! The playground's time bar: playback, the time label, the rewind slider, *Skip* and the speed. On a phone, it
+//! The playground's time bar: playback, the time label, the rewind slider and *Skip*, in one row. On a phone, it
 //! also has *Undo*, and chooses which picture is shown.
 
 use yew::prelude::*;
 
 use super::{
     facts::Facts,
-    on_click, render_time_label, render_undo_buttons,
+    on_click,
+    playback::{render_play_button, render_step_buttons},
+    render_undo_buttons,
     skip::{find_skip_target, render_skip_button},
     slider::{Slider, describe_moment},
-    speed::render_speed_menu,
-    steps::render_step_buttons,
 };
 use crate::{
     i18n::LayoutStrings as _,
@@ -20,14 +20,13 @@ use playground_logic::upcoming::Upcoming;
 use session::{PaneData, view::Health};
 use ui_base::{
     command::{PhonePicture, UiCommand},
-    components::{Button, Field, Segmented, Size, Variant},
-    drawing::icon::Glyph,
+    components::{Button, Field, Segmented, Size},
     platform::{focus, route::Mode},
 };
-use ui_features::i18n::FeatureStrings as _;
+use ui_features::{i18n::FeatureStrings as _, time_label::TimeLabel};
 use ui_host::{
     PanelProps,
-    host::{Host, PlaybackClock, Seek, Session, Speed, StableHost, use_host_value},
+    host::{Host, PlaybackClock, Session, Speed, StableHost, use_host_value},
 };
 use units::Micros;
 
@@ -99,18 +98,22 @@ pub(crate) fn TimeBar(props: &Props) -> Html {
         <div class="time-bar" role="region" aria-label={words.bar.time} data-testid="status"
             data-past={is_past.to_string()}>
             <span class="phone-only">{ picture_switch }</span>
-            <span class="time-bar__play">{ render_play_button(pane) }</span>
-            { render_step_buttons(host, !is_plain || !shown.clock.playing, words) }
-            if is_past { { render_moment(pane, &marks) } } else { { render_time_label(host, words, !is_plain) } }
+            { render_play_button(host, words) }
+            { render_step_buttons(host, words) }
+            if is_past { { render_moment(pane, &marks) } } else {
+                <span class="time-bar__clock" data-testid="clock"><TimeLabel host={host.clone()} {words} is_precise={!is_plain} /></span>
+            }
             <Slider pane={pane.clone()} marks={marks.clone()} />
             { render_timeline_switch(pane) }
             <div class="time-bar__state">
-                if is_past { { render_ways_back(pane) } } else { { render_skip_button(host, shown.skip_target, words) } }
-                { render_speed_menu(host, words) }
+                <div class="time-bar__aside">
+                    if is_past { { render_fork_button(pane) } }
+                    // No picture shows an alarm, which stops all writes.
+                    <p class={if health.alarm.is_some() && !is_past { "time-bar__alarm" } else { "unseen" }} data-testid="health-summary">{ summary }</p>
+                </div>
+                { render_skip_button(host, shown.skip_target, words) }
             </div>
             if !host.read(Session::is_guided) { <span class="phone-only">{ render_undo_buttons(host, words) }</span> }
-            // No picture shows an alarm, which stops all writes.
-            <p class={if health.alarm.is_some() { "time-bar__alarm" } else { "unseen" }} data-testid="health-summary">{ summary }</p>
             <div class="unseen"><Facts host={StableHost(host.clone())} {words} /></div>
         </div>
     }
@@ -145,48 +148,21 @@ fn use_picture_switch(pane: &PanelProps, marks: &[Mark], is_plain: bool) -> Html
     html! { <Segmented label={strings.tabs} selected={shown as usize} {onselect} options={Vec::from(options)} /> }
 }
 
-fn render_play_button(pane: &PanelProps) -> Html {
-    let (host, strings) = (&pane.host, &pane.words.bar);
-    let (label, icon, onclick) = match host.clock().is_running() {
-        true => (
-            strings.pause,
-            Glyph::Pause,
-            on_click(host, |host| host.set_clock(PlaybackClock::pause)),
-        ),
-        false => (
-            strings.play,
-            Glyph::Play,
-            on_click(host, |host| host.set_clock(PlaybackClock::play)),
-        ),
-    };
-    html! { <Button variant={Variant::Quiet} test_id="play" {icon} {label} title={label} shortcut={UiCommand::TogglePlayback.shortcut()} {onclick}><span>{ label }</span></Button> }
-}
-
 fn render_moment(pane: &PanelProps, marks: &[Mark]) -> Html {
     let (when, mark) = describe_moment(pane, marks);
-    html! { <span class="time-bar__moment"><span><b>{ when }</b>{ " " }{ mark }</span></span> }
+    let [.., state] = pane.words.player().time_states;
+    html! { <span class="time-bar__moment" title={mark.map(str::to_owned)}><b>{ state }</b>{ " " }<span>{ mark.unwrap_or(&when) }</span></span> }
 }
 
-fn render_ways_back(pane: &PanelProps) -> Html {
-    let (host, strings) = (&pane.host, pane.words.player());
-    let fork = on_click(host, |host| {
+fn render_fork_button(pane: &PanelProps) -> Html {
+    let strings = pane.words.player();
+    // The button vanishes, so the prompt gets the focus.
+    let onclick = on_click(&pane.host, |host| {
         host.fork();
         host.set_clock(PlaybackClock::play);
         focus::focus_prompt();
     });
-    // Both buttons vanish.
-    let back = on_click(host, |host| {
-        host.seek(Seek::Now);
-        focus::focus_prompt();
-    });
-    html! {
-        <span class="time-bar__past">
-            <Button size={Size::Small} title={strings.later_is_kept} onclick={fork}>{ strings.continue_from_here }</Button>
-            <Button size={Size::Small} variant={Variant::Primary} onclick={back}>
-                { strings.back_to_now }
-            </Button>
-        </span>
-    }
+    html! { <Button size={Size::Small} title={strings.later_is_kept} {onclick}>{ strings.continue_from_here }</Button> }
 }
 
 /// Renders the list of timelines, if a command in the past or a kept comparison has added one.

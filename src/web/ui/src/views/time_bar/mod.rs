@@ -3,10 +3,9 @@
 mod bar;
 mod facts;
 mod jumps;
+mod playback;
 mod skip;
 mod slider;
-mod speed;
-mod steps;
 mod undo;
 
 pub(super) use bar::TimeBar;
@@ -18,7 +17,6 @@ pub(crate) use undo::{describe_undo, render_undo_buttons};
 use yew::prelude::*;
 
 use ui_base::i18n::Strings;
-use ui_features::time_label::TimeLabel;
 use ui_host::{host::Host, i18n::HostStrings as _};
 
 fn on_click(host: &Host, act: fn(&Host)) -> Callback<MouseEvent> {
@@ -30,8 +28,4 @@ fn on_click(host: &Host, act: fn(&Host)) -> Callback<MouseEvent> {
 fn fixed_speed_reason(host: &Host, words: &Strings) -> Option<&'static str> {
     let is_fixed = host.clock().has_external_clients;
     is_fixed.then_some(words.external_clients().fixed_speed)
-}
-
-fn render_time_label(host: &Host, words: &'static Strings, is_precise: bool) -> Html {
-    html! { <span class="time-bar__clock" data-testid="clock"><TimeLabel host={host.clone()} {words} {is_precise} /></span> }
 }

@@ -1,4 +1,5 @@
-//! The *Skip* button. In the playground, it goes to the next thing that will happen, and says which.
+//! The *Skip* button. In the playground, it goes to the next thing that will happen, and says which. In the
+//! past, it goes to the present.
 
 use yew::prelude::*;
 
@@ -9,6 +10,7 @@ use ui_base::{
     components::{Button, Variant},
     drawing::icon::Glyph,
     i18n::Strings,
+    platform::focus,
 };
 use ui_features::i18n::FeatureStrings as _;
 use ui_host::{
@@ -30,11 +32,14 @@ pub fn find_skip_target(host: &Host) -> Option<Upcoming> {
     host.read(|session| upcoming(session, shell.as_deref()).filter(|_| !session.is_in_past()))
 }
 
-/// Skips to just after `target`, or by five seconds if there is none.
+/// Skips to just after `target`. If there is none, it skips to the present, or from there by five seconds.
 pub fn skip_to(host: &Host, target: Option<Upcoming>) {
     let now = host.now();
     match target {
-        None if host.read(Session::is_in_past) => host.seek(Seek::To(now + SKIP_DURATION)),
+        None if host.read(Session::is_in_past) => {
+            host.seek(Seek::Now);
+            focus::focus_prompt();
+        }
         None => host.fast_forward_to(Goal::Time, SKIP_DURATION),
         Some(Upcoming::Leader) => host.fast_forward_past(Goal::Leader, now, MAX_WAIT),
         Some(Upcoming::Response | Upcoming::Timeout) => {
@@ -54,7 +59,9 @@ pub(super) fn render_skip_button(
     let (strings, owned) = (words.skip(), |[long, short]: [&str; 2]| {
         (long.to_owned(), short.to_owned())
     });
+    let is_past = host.read(Session::is_in_past);
     let (label, short) = match target {
+        None if is_past => owned([words.player().back_to_now, words.player().now]),
         None => owned([words.course().skip, strings.seconds]),
         Some(Upcoming::Leader) => owned(strings.leader),
         Some(Upcoming::Response) => owned(strings.response),
@@ -64,10 +71,18 @@ pub(super) fn render_skip_button(
             owned([&(strings.expiry)(&letter), strings.short_expiry])
         }
     };
-    let (title, host) = (fixed_speed_reason(host, words), host.clone());
+    let (title, host) = (
+        fixed_speed_reason(host, words).filter(|_| !is_past),
+        host.clone(),
+    );
+    let variant = if is_past {
+        Variant::Normal
+    } else {
+        Variant::Quiet
+    };
     html! {
         <span class="time-bar__skip">
-            <Button variant={Variant::Quiet} icon={Glyph::FastForward} act="skip-time" disabled={title.is_some()} {title}
+            <Button {variant} icon={Glyph::FastForward} act="skip-time" disabled={title.is_some()} {title}
                 onclick={move |_| skip_to(&host, target)}><span>{ label }</span><small aria-hidden="true">{ short }</small></Button>
         </span>
     }
