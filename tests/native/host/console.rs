@@ -74,3 +74,27 @@ fn the_console_shows_jobs_as_chips_and_both_languages_name_them() {
     let chinese = user.screen_in(ui_base::i18n::Language::Zh);
     assert_eq!(chinese.texts(".job__name"), ["为租约 A 续约", "监听 /svc"]);
 }
+
+#[test]
+fn failed_pre_votes_are_shown_only_with_their_explanation() {
+    let user = User::in_playground();
+    enter(&user, "watch k");
+    enter(&user, "sim kill infra1; sim kill infra2");
+    let console = || user.screen().first(r#"[role="log"]"#).text();
+    assert!(
+        console().contains("moved to infra3, and missed nothing"),
+        "{}",
+        console()
+    );
+    assert!(!console().contains("pre-vote"), "{}", console());
+    let query = session::model::ConsoleQuery::latest(usize::MAX);
+    let entries = user.read(|session| session.console(&query)).entries;
+    let is_loss = |entry: &&session::model::ConsoleEntry| {
+        entry.content.event() == Some(&session::model::Event::MajorityLost)
+    };
+    let loss = entries.iter().find(is_loss).expect("the quorum is lost");
+    user.dispatch(ui_base::command::UiCommand::Explain(Some(
+        ui_base::command::ExplanationPath::of_entry(loss.id),
+    )));
+    assert!(console().contains("pre-vote"), "{}", console());
+}

@@ -306,6 +306,7 @@ impl Scene {
             let run = notice.owner().0;
             self.record_attempts(&notice);
             self.observe_response(&notice);
+            let news = crate::event_log::StreamNews::of(&notice);
             if let Some(shell_index) = self.shell_index_of_run(run) {
                 let event = crate::notice_to_event(notice);
                 self.record_response(run, &event);
@@ -318,7 +319,9 @@ impl Scene {
                 let event = crate::notice_to_event(notice);
                 self.record_response(run, &event);
                 self.deliver_to_external_call(run, event);
+                continue;
             }
+            self.observe_client(run, news);
         }
         self.end_leaderless_external_streams();
         self.announce_exits();

@@ -1,5 +1,6 @@
 //! Tests for the event log, through the console's view model.
 
+mod clients;
 mod entries;
 mod folding;
 mod jobs;

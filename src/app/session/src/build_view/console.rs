@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::console_rows::{exact_rows, folded_rows};
 use crate::{
     Position, Session,
-    event_log::{Body, EventLog, LogEntry, Output},
+    event_log::{Body, ClientNote, EventLog, LogEntry, Output},
     model::{
         CommandOutput, Console, ConsoleEntry, ConsoleQuery, EntryContent, EntryRequest, OutputRow,
     },
@@ -45,7 +45,8 @@ fn is_help(output: &Output) -> bool {
 impl Session {
     /// Returns a number that changes whenever an entry is added or grows.
     pub fn console_version(&self) -> u64 {
-        self.event_log().version()
+        let notes = &self.branches[self.current_branch].chronicle.client_notes;
+        self.event_log().version() + notes.len() as u64
     }
 
     pub(crate) fn event_log(&self) -> &EventLog {
@@ -85,11 +86,31 @@ impl Session {
         entries.extend(later.take(query.count).map(entry));
         let has_earlier = earlier.next().is_some() || first > after_boot;
         Console {
+            client_notes: self.client_notes(query, entries.first()),
             entries,
             has_earlier,
             has_dropped: log.dropped > 0 && !has_earlier,
             next_id: self.next_entry_id(),
         }
+    }
+
+    /// Returns the latest notes after the entry `first`, up to the playhead.
+    fn client_notes(&self, query: &ConsoleQuery, first: Option<&ConsoleEntry>) -> Vec<ClientNote> {
+        let (all, here) = (
+            &self.branches[self.current_branch].chronicle.client_notes,
+            self.position(),
+        );
+        let end = all.partition_point(|note| note.at <= here && note.next_entry <= query.end_id);
+        let mut notes: Vec<ClientNote> = (0..end)
+            .rev()
+            .map(|index| &all[index])
+            .take_while(|note| first.is_some_and(|first| note.next_entry > first.id))
+            .filter(|note| query.shell.is_none() && query.run.is_none_or(|run| run == note.run))
+            .take(query.count)
+            .cloned()
+            .collect();
+        notes.reverse();
+        notes
     }
 
     pub fn console_entry_with_id(&self, id: u64) -> Option<ConsoleEntry> {

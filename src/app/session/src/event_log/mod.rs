@@ -7,6 +7,7 @@
 //! 2. Entries are ordered by their start. Only the last [`LOOKBACK_ENTRIES`] can still grow.
 //! 3. Nothing joins an earlier entry across an entry that may have caused it.
 
+mod clients;
 mod countdowns;
 mod delivery;
 mod elections;
@@ -18,6 +19,8 @@ mod output;
 mod raft_entries;
 mod round;
 
+pub(crate) use clients::StreamNews;
+pub use clients::{ClientEvent, ClientNote};
 pub use countdowns::CountdownStarts;
 pub(crate) use delivery::Delivery;
 pub use event::{Candidacy, Event, Keys, LoggedWrite, Shortfall, VoteCount, WriteKind};

@@ -4,7 +4,8 @@
 use std::sync::Arc;
 
 use super::{
-    CountdownStarts, Event, FaultEffect, Keys, Round, countdowns::Countdowns, elections::Elections,
+    ClientEvent, CountdownStarts, Event, FaultEffect, Keys, Round, clients::Clients,
+    countdowns::Countdowns, elections::Elections,
 };
 use crate::{
     analysis::reachability::can_serve_requests,
@@ -26,6 +27,8 @@ pub(crate) enum Observation {
         request: EntryRequest,
         input: Option<usize>,
     },
+    /// Something happened to the command with this run ID.
+    Client(u64, ClientEvent),
     /// The cluster has a new leader, with this term and member index, or none.
     Leader {
         leader: Option<(Term, usize)>,
@@ -63,6 +66,7 @@ pub(crate) struct Observer {
     /// The number of the first decision that has not been read.
     next_decision: u64,
     elections: Elections,
+    pub(super) clients: Clients,
     pub(super) countdowns: Countdowns,
     /// The index and term of the last entry that any member has committed. That member may have crashed
     /// before it told anyone.
@@ -153,6 +157,7 @@ impl Scene {
             self.observe_removals();
         }
         self.observe_commits();
+        self.observe_connections();
     }
 
     fn removed_nodes(&self) -> impl Iterator<Item = &Node> {

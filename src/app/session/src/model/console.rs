@@ -10,7 +10,7 @@ use units::{Micros, Named};
 
 use crate::{
     Position,
-    view::{CommandOutcome, FaultEvent, Line, RequestKey},
+    view::{ClientNote, CommandOutcome, FaultEvent, Line, RequestKey},
 };
 
 /// The part of the transcript to return.
@@ -53,6 +53,8 @@ impl ConsoleQuery {
 pub struct Console {
     /// Oldest first.
     pub entries: Vec<ConsoleEntry>,
+    /// What happened to the clients between these entries, up to the playhead, oldest first.
+    pub client_notes: Vec<ClientNote>,
     /// Whether a larger query would return earlier entries.
     pub has_earlier: bool,
     /// Whether the entries before these were dropped to bound the memory.
@@ -85,6 +87,14 @@ pub enum EntryContent {
 }
 
 impl EntryContent {
+    /// Whether this is a refused or failed pre-vote, which changes nothing in the cluster.
+    pub fn is_failed_pre_vote(&self) -> bool {
+        matches!(
+            self.event(),
+            Some(Event::Refused(_, candidacy, _) | Event::TooFewVotes(candidacy, ..)) if candidacy.is_pre_vote
+        )
+    }
+
     pub fn event(&self) -> Option<&Event> {
         match self {
             Self::Event(event, _) => Some(&event.claim),

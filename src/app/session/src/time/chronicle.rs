@@ -8,7 +8,9 @@ use std::sync::Arc;
 
 use super::{Position, ReplayTarget};
 use crate::{
-    event_log::{Body, Delivery, Event, EventLog, Observation, Origin, PendingOutput, Source},
+    event_log::{
+        Body, ClientNote, Delivery, Event, EventLog, Observation, Origin, PendingOutput, Source,
+    },
     scene::{CommandRecord, Scene, TimelineEvent},
     view::{FaultEvent, Landmark, RecordKind},
 };
@@ -98,6 +100,7 @@ pub(crate) struct CommandResult {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Chronicle {
     pub(crate) log: EventLog,
+    pub(crate) client_notes: List<ClientNote>,
     pub(crate) writes: List<WriteRecord>,
     /// The positions at which the members or the alarms may have changed.
     pub(crate) reconfigurations: List<Position>,
@@ -218,6 +221,20 @@ impl Chronicle {
                     Origin::of_request(at, request, input),
                 );
             }
+            Observation::Client(run, event) => {
+                let mut event = scene.names().name(event);
+                let lease = event.claim.lease();
+                event
+                    .names
+                    .leases
+                    .extend(lease.map(|lease| (lease, self.lease_letter(lease))));
+                self.client_notes.push_back(ClientNote {
+                    at,
+                    next_entry: self.log.dropped + self.log.entries.len() as u64,
+                    run,
+                    event: Arc::new(event),
+                });
+            }
             Observation::Lease(lease, what) => self.record_lease_event(at, lease, what),
             Observation::Expiry {
                 lease,
@@ -315,6 +332,7 @@ impl Chronicle {
         lease_numbers.retain(|_, number| *number <= grant_count);
         Self {
             log: self.log.truncated_at(here),
+            client_notes: events_up_to(&self.client_notes, here, |note| note.at),
             writes: events_up_to(&self.writes, here, |write| write.at),
             reconfigurations: events_up_to(&self.reconfigurations, here, |at| *at),
             lease_numbers,
@@ -333,6 +351,7 @@ impl Chronicle {
     /// Drops all events that precede the given position.
     pub(super) fn discard_before(&mut self, before: Position) {
         self.log.discard_before(before);
+        self.client_notes = events_from(&self.client_notes, before, |note| note.at);
         self.writes = events_from(&self.writes, before, |write| write.at);
         self.reconfigurations = events_from(&self.reconfigurations, before, |at| *at);
         let discarded = self.leases.iter().take_while(|record| record.at < before);

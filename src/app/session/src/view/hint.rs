@@ -206,6 +206,10 @@ sentences! {
          that read.",
         "revision {oldest} 之前的修改已被压缩，任何监听都收不到了。请重新读取这些 key，用结果整体替换\
          本地副本，再从这次读取的下一个 revision 开始监听。";
+    /// A question was typed instead of a command.
+    Question
+        "The prompt takes only commands. Click “Why?” beside a command or an event, or type your question into the search box of Lessons.",
+        "命令行只接受命令。请点击命令或事件旁的“为什么？”，或者把问题输入“课程”页的搜索框。";
     /// A Redis command was typed. The suggested command has the same effect.
     Redis "In etcd, you can use this command instead.", "在 etcd 中可以改用这条命令。";
     Future(newest: u64)

@@ -33,6 +33,7 @@ mod wait;
 mod watchers;
 mod write_outcome;
 
+pub use crate::event_log::{ClientEvent, ClientNote};
 pub use activity::*;
 pub use changed::StateChange;
 pub use cluster::*;

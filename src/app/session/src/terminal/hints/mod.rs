@@ -12,6 +12,7 @@ mod invocation;
 mod leases;
 mod legacy_syntax;
 mod members;
+mod question;
 mod ranges;
 mod redis;
 mod tls;
@@ -81,10 +82,9 @@ impl Session {
     /// The hint's `HintKind` implements `Display` with the English text.
     pub fn hint(&self, shell: &str, line: u64) -> Option<Hint> {
         let scene = &self.scene;
-        if let Some(hint) = scene
-            .shell(shell)
-            .and_then(|shell| redis::hint(self, shell, line))
-        {
+        if let Some(hint) = scene.shell(shell).and_then(|shell| {
+            question::hint(self, shell, line).or_else(|| redis::hint(self, shell, line))
+        }) {
             return Some(hint);
         }
         let run = scene.run_started_by(shell, line)?;

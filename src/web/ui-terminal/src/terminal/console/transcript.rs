@@ -1,5 +1,7 @@
 //! Lays out a window of the console's entries, with the app's own lines between them.
 
+mod notes;
+
 use std::rc::Rc;
 
 use yew::prelude::*;
@@ -14,6 +16,7 @@ use super::{
 };
 use crate::{i18n::TerminalStrings as _, terminal::row::Row};
 use explanation::is_explainable;
+use notes::{render_client_note, unfolded_pre_votes};
 use session::{
     model::{
         CommandOutput, Console, ConsoleEntry, ConsoleQuery, EntryContent, Job, JobKind, OutputRow,
@@ -165,6 +168,22 @@ impl TranscriptView<'_> {
         let (mut rows, mut job_entries) = (Vec::new(), 0);
         let render_introduction = |(_, html): &(Micros, Html)| html! { <div key="introduction" class="entry" data-entry="introduction">{ html.clone() }</div> };
         let is_workbench = self.shared.usage == Usage::Workbench;
+        let pre_votes = unfolded_pre_votes(entries, explained);
+        let found = self.find.1.as_deref().and_then(super::entry::id_in_key);
+        // A lesson's own text says what happens to its clients.
+        let notes = self
+            .console
+            .client_notes
+            .iter()
+            .enumerate()
+            .filter(|(_, note)| {
+                self.shows_later
+                    && entries
+                        .first()
+                        .is_some_and(|first| note.next_entry > first.id)
+            });
+        let mut notes = notes.peekable();
+        let render_note = |(index, note)| render_client_note(note, index, self.pane.words);
         let is_marked =
             self.shared.usage != Usage::Playground && self.pane.host.read(Session::is_in_past);
         let mut playhead =
@@ -173,6 +192,9 @@ impl TranscriptView<'_> {
             .iter()
             .filter(|entry| self.shows_later || !entry.is_later)
         {
+            while let Some(note) = notes.next_if(|(_, note)| note.next_entry <= entry.id) {
+                rows.push(render_note(note));
+            }
             rows.extend(playhead.take_if(|_| entry.is_later));
             let due = introduction.take_if(|(time, _)| entry.at.stamp.time >= *time);
             rows.extend(
@@ -187,6 +209,13 @@ impl TranscriptView<'_> {
             // Routine renewals are shown when the user selects their job.
             if output_of(entry).is_some_and(|output| output.renewals > 0 && !output.is_start)
                 && self.shared.usage == Usage::Playground
+            {
+                continue;
+            }
+            if self.shared.usage == Usage::Playground
+                && entry.content.is_failed_pre_vote()
+                && !pre_votes.contains(&entry.id)
+                && found != Some(entry.id)
             {
                 continue;
             }
@@ -219,6 +248,7 @@ impl TranscriptView<'_> {
                 tab_stop.is_some_and(|stop| stop.id == entry.id),
             ));
         }
+        rows.extend(notes.map(render_note));
         rows.extend(introduction.map(render_introduction));
         rows.extend(local_lines.map(|local| self.render_local_line(&local.line)));
         rows.extend(playhead);
