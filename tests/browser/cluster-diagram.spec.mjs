@@ -15,11 +15,38 @@ for (const members of [3, 5]) {
     for (let index = 0; index < 4; index += 1)
       await user.exec(`etcdctl watch /shop/instances/${index} --endpoints=127.0.0.1:${PORTS[index % PORTS.length]} &`);
     await user.exec("etcdctl put /shop/instances/api-1 10.0.0.1:8080");
-    await expect(svg.locator(".learn-client")).toHaveCount(5);
+    await expect(user.page.locator(".learn-client")).toHaveCount(5);
     await expect.poll(async () => (await svg.evaluate(findLayoutProblems)).problems).toEqual([]);
     await user.leave();
   });
 }
+
+test("diagram: a watch that has ended keeps its row until it is started again or dismissed", async ({
+  browser,
+  appUrl,
+}) => {
+  const user = await Learner.open(browser, appUrl, { query: "&mode=playground", reducedMotion: "reduce" });
+  const rows = user.page.locator(".learn-client__label");
+  const cutOff = async () => {
+    await user.exec("sim isolate infra3");
+    await user.advance(10_000);
+    await expect(rows).toHaveText([/^you/, "Watching a ended"]);
+    await user.exec("sim heal");
+    await user.advance(10_000);
+  };
+  await user.prompt().fill("etcdctl watch a --endpoints=127.0.0.1:32379");
+  await user.prompt().press("Enter");
+  await rows.getByText("Watching").click();
+  await expect(user.byTestId("selection")).toHaveAccessibleName(/^Watch a/);
+  await cutOff();
+  await user.button("Start again: Watching a").click();
+  await user.button("Stop: Watching a").waitFor();
+  await expect(rows).toHaveCount(2);
+  await cutOff();
+  await user.button("Dismiss: Watching a").click();
+  await expect(rows).toHaveCount(1);
+  await user.leave();
+});
 
 test("diagram: Kill the leader stays under the pointer, and Repair everything undoes it", async ({
   browser,

@@ -233,8 +233,7 @@ test("console: an election names no wrong leader, and a killed client is called 
 }) => {
   const user = await open(browser, appUrl, { query: "&scene=election" });
   await expect(user.page.locator("[data-read] text")).toHaveText(["rev 3", "rev 3", "rev 3"]);
-  await user.page.locator(".learn-client[data-job]").first().press("Enter");
-  await user.page.getByRole("menuitem", { name: /^Kill/ }).click();
+  await user.page.locator("[data-act=kill-job]").first().press("Enter");
   await expect(log(user)).toContainText("Killed: Election");
   await user.leave();
 });

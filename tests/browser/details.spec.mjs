@@ -11,7 +11,7 @@ const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile:
 const open = (browser, appUrl, query = "", options = LAPTOP) =>
   Learner.open(browser, appUrl, { query: `&mode=playground${query}`, reducedMotion: "reduce", ...options });
 
-test("details: a member shows its term and its own value, apart from an uncommitted write", async ({
+test("details: a member shows its term and its own revision, apart from an uncommitted write", async ({
   browser,
   appUrl,
 }) => {
@@ -23,8 +23,8 @@ test("details: a member shows its term and its own value, apart from an uncommit
   await user.advance(4_000);
   await user.exec("etcdctl put x 2 --endpoints=127.0.0.1:22379");
   await user.advance(200);
-  await expect(page.locator("[data-read=infra1] text")).toHaveText("x = 1");
-  await expect(page.locator("[data-read=infra3] text")).toHaveText("x = 2");
+  await expect(page.locator("[data-read=infra1][data-behind] text")).toHaveText("rev 2");
+  await expect(page.locator("[data-read=infra3] text")).toHaveText("rev 3");
   await expect(page.locator(".learn-below .uncommitted + text")).toHaveText("x = lost");
   await expect(user.byTestId("node-infra1")).toContainText("term 2");
   await expect(user.byTestId("node-infra3")).toContainText("term 3");
@@ -40,11 +40,10 @@ test("details: a crashed lock holder keeps its key, and a stopped one releases i
     (await user.exec("etcdctl get /report/ --prefix --keys-only")).stdout.match(/report/g)?.length;
   const clients = user.page.locator("[data-job]");
   for (const [action, clientsLeft, keysLeft] of [
-    ["Kill (kill -9)", 2, 3],
-    ["Stop (Ctrl-C)", 1, 2],
+    ["Kill", 2, 3],
+    ["Stop", 1, 2],
   ]) {
-    await clients.first().locator("rect").click();
-    await user.page.getByRole("menuitem", { name: action }).click();
+    await clients.first().getByText(action, { exact: true }).click();
     await user.advance(500);
     await expect(clients).toHaveCount(clientsLeft);
     expect(await keys()).toBe(keysLeft);
@@ -52,17 +51,11 @@ test("details: a crashed lock holder keeps its key, and a stopped one releases i
   await user.leave();
 });
 
-test("details: renewals add no lines, and a selection rearranges no client", async ({ browser, appUrl }) => {
+test("details: renewals add no lines, and a row opens its lease", async ({ browser, appUrl }) => {
   const user = await open(browser, appUrl, "&scene=discovery");
   const client = user.page.getByTestId("stage").getByRole("button", { name: /^Renewing .*web\/1$/ });
-  const offset = async () => {
-    const [own, member] = [await client.boundingBox(), await user.byTestId("node-infra1").boundingBox()];
-    return [own.x - member.x, own.y - member.y].map(Math.round);
-  };
-  const place = await offset();
-  await user.byTestId("node-infra2").click();
-  await expect(user.byTestId("selection")).toContainText("infra2");
-  expect(await offset()).toEqual(place);
+  await client.click();
+  await expect(user.byTestId("selection")).toHaveAccessibleName("Lease A");
   await user.advance(15_000);
   await user.exec("etcdctl put last 1");
   await expect(user.page.getByRole("log")).toContainText("put last");

@@ -95,13 +95,13 @@ test("jobs: a keep-alive has one name, and its lease shows when its only member 
   await user.enter("put api-1 up --lease=$LEASE", "OK");
   await user.enter("lease keep-alive $LEASE", "keepalived");
   await expect(user.byTestId("shell-shell 1")).toHaveText("Renewing api-1");
-  await expect(user.page.locator(".learn-client text")).toHaveText(["you", "Renewing", "api-1"]);
+  await expect(user.page.locator(".learn-client__name")).toHaveText(["you", "Renewing api-1"]);
   await expect(user.page.locator("[data-renewal=active] .store-left")).toContainText("A ·");
-  await expect(user.page.locator(".learn-client.down")).toHaveCount(0);
+  await expect(user.page.locator(".learn-client[data-state=troubled]")).toHaveCount(0);
 
   await user.button("Kill the leader").click();
   await user.health("leader", /infra[23]/);
-  await expect(user.page.locator(".learn-client.down text")).toHaveText(["Stalled:", "api-1"]);
+  await expect(user.page.locator(".learn-client[data-state=troubled]")).toContainText("api-1 reconnecting");
   await expect(user.page.getByRole("log").locator(".waiting")).toContainText("infra1");
   await user.page.locator("[data-renewal=stalled] .store-bar").click();
   await expect(user.byTestId("selection")).toContainText("gets no answers from infra1, its only endpoint");

@@ -20,8 +20,8 @@ export function findLayoutProblems(svg) {
   const intersect = (a, b) =>
     a.left + 1 < b.right && b.left + 1 < a.right && a.top + 4 < b.bottom && b.top + 4 < a.bottom;
   const members = find(".learn-member .learn-shape");
-  const outside = find(".member-label text, .learn-client rect, .learn-dropped");
-  const labels = [...outside, ...find(".learn-member text, .learn-below > [class^=tint-] rect")];
+  const outside = find(".member-label text, .learn-below text");
+  const labels = [...outside, ...find(".learn-member text")];
   const problems = [];
   for (const [index, { name, box }] of members.entries()) {
     const [x, y] = center(box);
@@ -37,6 +37,18 @@ export function findLayoutProblems(svg) {
     for (const other of labels.slice(index + 1))
       if (intersect(box, other.box)) problems.push(`${name} overlaps ${other.name}`);
     if (box.height < 10) problems.push(`${name} is too small`);
+  }
+  for (const line of svg.querySelectorAll(".learn-wire, .client-thread")) {
+    const at = (step) =>
+      line.getPointAtLength((line.getTotalLength() * step) / 100).matrixTransform(line.getScreenCTM());
+    const points = Array.from({ length: 101 }, (_, step) => [at(step).x, at(step).y]);
+    const isInside = (box, [x, y]) => Math.hypot(x - center(box)[0], y - center(box)[1]) < box.width / 2 - 2;
+    for (const { name, box } of members) {
+      const isEnd = isInside(box, points[0]) || isInside(box, points[100]);
+      if (!isEnd && points.some((point) => isInside(box, point))) problems.push(`a line crosses ${name}`);
+    }
+    for (const { name, box } of find(".learn-below text"))
+      if (points.some((point) => distance(point, box) === 0)) problems.push(`a line crosses ${name}`);
   }
   for (const { name, box } of [...members, ...labels]) {
     const overhang = Math.max(

@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 
 import { codeEditor } from "../editor.mjs";
+import { findLayoutProblems } from "./diagram.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const LAPTOP = { lang: "zh", viewport: { width: 1366, height: 768 } };
@@ -146,19 +147,7 @@ async function narrowCluster(browser, base) {
   await widenTerminal(visitor);
   const clients = page.locator(".learn-client");
   await visitor.until(async () => (await clients.count()) >= 3, "the shells don't stand at their member");
-  // How near a thread comes to its member's middle, in the drawing's units; the ring is 33 or more.
-  const near = await page.locator(".client-thread").evaluateAll((threads) => {
-    const ring = [...document.querySelectorAll(".stage [data-testid^=node-]")].map((it) => it.getBoundingClientRect());
-    const [first] = ring;
-    const middle = { x: (first.left + first.right) / 2, y: (first.top + first.bottom) / 2 };
-    return threads.map((thread) => {
-      const matrix = thread.getScreenCTM();
-      const points = Array.from({ length: 21 }, (_, nth) =>
-        thread.getPointAtLength((thread.getTotalLength() * nth) / 20).matrixTransform(matrix));
-      return Math.min(...points.map(({ x, y }) => Math.hypot(x - middle.x, y - middle.y))) / matrix.a;
-    });
-  });
-  assert.ok(near.every((far) => far > 30), `a thread crosses its member: ${near}`);
+  assert.deepEqual((await visitor.byTestId("stage").locator("svg[role=group]").evaluate(findLayoutProblems)).problems, []);
   assert.ok(await page.locator(".log-picture").evaluate((it) => it.scrollWidth <= it.clientWidth), "words at the log's edge");
   await visitor.leave();
 }

@@ -39,7 +39,7 @@ async function outside(browser) {
   assert.equal(put.header.revision, "2");
   // It is drawn where it asks, under its program's name, and so is its request.
   // The server reads that name from /proc.
-  if (process.platform === "linux") await visitor.page.locator(".learn-client", { hasText: /^node$/ }).first().waitFor();
+  if (process.platform === "linux") await visitor.page.locator(".learn-client__name", { hasText: /^node$/ }).first().waitFor();
 
   // Time stands: a call waits, and the page says so.
   await visitor.button(visitor.names.pause).click();

@@ -189,10 +189,12 @@ async function seams(browser, base) {
   await side.dblclick({ position: { x: 0, y: 80 } });
   await visitor.until(async () => Math.abs((await wide()) - first) < 2, "a double click resets it");
   // The cluster over all others, and back with Escape.
+  const member = async () => (await visitor.byTestId("node-infra1").boundingBox()).height;
+  const small = await member();
   await visitor.button("Maximize Cluster").click();
   await visitor.byTestId("terminal").waitFor({ state: "hidden" });
   assert.ok(await page.locator(".log").isVisible());
-  await visitor.until(async () => (await page.locator(".member-name").first().boundingBox()).height > 24, "a name is small");
+  await visitor.until(async () => (await member()) > small, "the members have not grown", 10_000);
   await page.keyboard.press("Escape");
   await visitor.byTestId("terminal").waitFor();
   await visitor.leave();
@@ -338,7 +340,7 @@ function crowded() {
     .filter((it) => it.checkVisibility({ visibilityProperty: true })).map((it) => [it.textContent.trim(), it.getBoundingClientRect()]);
   // Letters are lower than their boxes.
   const meet = (a, b) => a.left + 2 < b.right && b.left + 2 < a.right && a.top + 4 < b.bottom && b.top + 4 < a.bottom;
-  const texts = [".member-label text", ".learn-client rect", ".wall-note", ".message-label"].flatMap(all);
+  const texts = [".member-label text", ".wall-note", ".message-label"].flatMap(all);
   const members = all(".learn-member .learn-shape").map(([, it]) => ["a member", it]);
   const over = texts.flatMap(([name, a], nth) => [...texts.slice(nth + 1), ...members]
     .filter(([, b]) => meet(a, b)).map(([other]) => `${name} over ${other}`));

@@ -274,7 +274,7 @@ async function outcomes(browser, base) {
 
   await visitor.exec("put x y --lease=1234");
   await becomes(visitor, texts(visitor.byTestId("cluster-summary")), ["Write rejected"]);
-  await becomes(visitor, texts(page.locator("[data-read] text")), ["b = 1", "b = 1", "b = 1"]);
+  await becomes(visitor, texts(page.locator("[data-read] text")), Array(3).fill(`rev ${(await visitor.state()).revision}`));
   await visitor.chooseDetails("logs");
   await becomes(visitor, async () => await page.locator(".log td.tint-rejected").count(), 3);
 

@@ -1,5 +1,7 @@
 //! Tests for what the playground's cluster picture shows.
 
+use playground_logic::Subject;
+use ui_base::command::UiCommand;
 use units::Micros;
 
 use super::{element::Element, user::User};
@@ -12,6 +14,14 @@ fn picture(user: &User) -> Element {
 
 fn labels(user: &User) -> Vec<String> {
     picture(user).texts(".learn-entry-text")
+}
+
+fn rows(user: &User) -> Vec<String> {
+    picture(user).texts(".learn-client__label")
+}
+
+fn select_key(user: &User, key: &'static str) {
+    user.dispatch(UiCommand::Select(Some(Subject::latest(key.into()))));
 }
 
 /// Returns the point at which each client's line ends.
@@ -35,41 +45,71 @@ fn center_of(user: &User, member: &str) -> String {
 }
 
 #[test]
-fn running_members_show_what_a_read_returns_through_an_election() {
+fn a_member_shows_its_revision_and_is_marked_while_it_is_behind() {
     let user = User::in_playground();
     user.enter("etcdctl put color red");
     user.wait(Micros::from_secs(1));
-    assert_eq!(labels(&user), ["color = red"; 3]);
-    user.enter("sim kill infra1");
-    assert_eq!(labels(&user), ["color = red"; 2]);
-    user.wait_until(|| user.cluster().leader.is_some());
-    user.wait(Micros::from_secs(3));
-    assert_eq!(labels(&user), ["color = red"; 2]);
-    user.enter(&format!("etcdctl put color blue {ALL_MEMBERS}"));
+    assert_eq!(labels(&user), ["rev 2"; 3]);
+    user.enter("sim kill infra3");
+    user.enter("etcdctl put color blue");
     user.wait(Micros::from_secs(1));
-    assert_eq!(labels(&user), ["color = blue"; 2]);
-    user.enter(&format!("etcdctl del color {ALL_MEMBERS}"));
-    user.wait(Micros::from_secs(1));
-    assert_eq!(labels(&user), ["no color"; 2]);
+    assert_eq!(labels(&user), ["rev 3", "rev 3", "rev 2"]);
+    let behind = picture(&user).all(r#"[data-behind="true"]"#);
+    let names = Vec::from_iter(behind.iter().map(|label| label.attribute("data-read")));
+    assert_eq!(names, [Some("infra3")]);
 }
 
 #[test]
-fn a_pending_write_stands_apart_from_the_value_that_a_read_returns() {
+fn running_members_show_what_a_read_of_the_selected_key_returns() {
+    let user = User::in_playground();
+    user.enter("etcdctl put color red");
+    user.wait(Micros::from_secs(1));
+    select_key(&user, "color");
+    assert_eq!(labels(&user), ["color = red"; 3]);
+    user.enter("sim kill infra3");
+    user.enter(&format!("etcdctl del color {ALL_MEMBERS}"));
+    user.wait(Micros::from_secs(1));
+    select_key(&user, "color");
+    assert_eq!(labels(&user), ["absent", "absent", "rev 2"]);
+}
+
+#[test]
+fn a_stuck_write_stands_apart_from_the_label() {
     let user = User::in_playground();
     user.enter("etcdctl put color red");
     user.wait(Micros::from_secs(1));
     user.submit("sim kill infra2; sim kill infra3; etcdctl put color blue");
     user.wait(Micros::from_secs(3));
     assert_eq!(user.cluster().leader, None);
-    assert_eq!(labels(&user), ["color = red", "color = blue"]);
+    assert_eq!(labels(&user), ["rev 2", "color = blue", "rev 2", "rev 2"]);
 }
 
 #[test]
-fn a_key_that_does_not_fit_keeps_its_last_segments() {
+fn rows_keep_their_order_and_members_their_places_as_clients_come_and_fail_over() {
     let user = User::in_playground();
-    user.enter("etcdctl put /services/checkout/web/1 10.0.0.3");
+    let centers = || ["node-infra1", "node-infra2", "node-infra3"].map(|id| center_of(&user, id));
+    let before = centers();
+    let mut names = vec!["you".to_owned()];
+    for index in 0..19 {
+        user.enter(&format!("etcdctl watch /services/checkout/{index} &"));
+        names.push(format!("Watching /services/checkout/{index}"));
+    }
     user.wait(Micros::from_secs(1));
-    assert_eq!(labels(&user), ["…/web/1 = 10.0.0.3"; 3]);
+    assert_eq!((rows(&user), centers()), (names.clone(), before.clone()));
+    picture(&user).assert_contains("Scroll for 12 more");
+    user.enter("sim kill infra1");
+    user.wait(Micros::from_secs(8));
+    assert_eq!((rows(&user), centers()), (names, before));
+}
+
+#[test]
+fn a_client_whose_only_member_is_down_is_reconnecting() {
+    let user = User::in_playground();
+    user.submit("ETCDCTL_ENDPOINTS=127.0.0.1:32379 etcdctl watch a");
+    user.wait(Micros::from_secs(1));
+    user.run_lines(vec!["sim kill infra3".to_owned()]);
+    user.wait(Micros::from_secs(1));
+    assert_eq!(rows(&user), ["you", "Watching a reconnecting"]);
 }
 
 #[test]
@@ -78,7 +118,7 @@ fn branch_of_a_transaction_is_left_to_the_console() {
     user.enter(r#"printf 'value("a") = "1"\n\nput a 2\n\nput a 3\n\n' | etcdctl txn"#);
     user.wait(Micros::from_secs(1));
     assert_eq!(user.revision(), 2);
-    assert_eq!(labels(&user), ["a = 3"; 3]);
+    assert_eq!(labels(&user), ["rev 2"; 3]);
     assert_eq!(
         user.text_of("cluster-summary"),
         "3 of 3 connected, 2 needed"

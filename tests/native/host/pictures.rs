@@ -55,7 +55,11 @@ fn two_keep_alives_have_different_labels() {
         user.type_lines(shell, [keep_alive.to_owned()]);
         user.wait(Micros::from_secs(4));
     }
-    let labels = user.screen().first(".stage").texts(".learn-client");
-    let letters = Vec::from_iter(labels.iter().filter_map(|label| label.chars().last()));
+    let labels = user
+        .screen()
+        .by_test_id("stage")
+        .texts(".learn-client__name");
+    let renewals = labels.iter().filter(|label| label.starts_with("Renewing"));
+    let letters = Vec::from_iter(renewals.filter_map(|label| label.chars().last()));
     assert_eq!(letters, ['A', 'B'], "{labels:?}");
 }

@@ -5,10 +5,7 @@ use std::rc::Rc;
 use raft::Role;
 use session::view::{self, MessageKind, Power};
 use ui_base::{
-    drawing::geometry::{
-        links::message_path_between,
-        members::{Detail, Layout},
-    },
+    drawing::geometry::{links::message_path_between, members::Layout},
     i18n::Strings,
 };
 use ui_cluster::diagram::flight::FlightPath;
@@ -102,11 +99,7 @@ fn append_message(id: u64, from: usize, to: usize) -> view::Message {
 }
 
 fn render_cluster_diagram(view: &view::Cluster, strings: &'static Strings) -> String {
-    let layout = Layout::new(
-        view.members.len(),
-        ui_cluster::stage::DEFAULT_SIZE,
-        Detail::Protocol,
-    );
+    let layout = Layout::new(view.members.len(), ui_cluster::cluster::DEFAULT_SIZE, 0.0);
     render_html(render_layer(&ProtocolLayer {
         view: Rc::new(view.clone()),
         layout: Rc::new(layout),
@@ -124,11 +117,11 @@ fn members_are_labeled_with_role_and_term_in_both_languages() {
     );
     assert!(html.contains("aria-label=\"infra2, leader, term 3\""));
     assert_eq!(count_matches(&html, "data-testid=\"node-infra"), 3);
-    assert!(html.contains("election timeout in 500 ms"));
+    assert!(html.contains("timeout in 500 ms"));
     assert!(html.contains("heartbeat in 92 ms"));
     let html = render_cluster_diagram(&sample_cluster(), chinese_strings());
     assert!(html.contains("aria-label=\"infra2，Leader，任期 3\""));
-    assert!(html.contains("500 ms 后选举超时"));
+    assert!(html.contains("500 ms 后超时"));
 }
 
 #[test]
@@ -148,7 +141,7 @@ fn down_member_is_labeled_down_and_has_no_timer() {
 #[test]
 fn message_position_follows_its_time_in_flight() {
     let view = sample_cluster();
-    let layout = Layout::new(3, ui_cluster::stage::DEFAULT_SIZE, Detail::Protocol);
+    let layout = Layout::new(3, ui_cluster::cluster::DEFAULT_SIZE, 0.0);
     let html = render_cluster_diagram(&view, english_strings());
     assert!(html.contains("aria-label=\"MsgApp entry 29, infra2 to infra1\""));
     assert!(html.contains("data-testid=\"msg-4127\""));

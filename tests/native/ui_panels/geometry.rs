@@ -1,81 +1,14 @@
-//! Tests for the layout calculations that position members, labels, clients and menus.
+//! Tests for the layout calculations that position messages, labels and menus.
 
 use ui_base::drawing::geometry::{
-    Point, Rect, Size,
-    clients::{client_height, place_clients},
-    elapsed_fraction,
+    Rect, Size, elapsed_fraction,
     labels::{self, LabelRequest},
     links::message_path_between,
-    members::{Detail, Layout},
+    members::Layout,
     menu, round_down_to_quarter,
     text::elide_middle,
 };
 use units::Micros;
-
-#[test]
-fn members_fit_in_the_cluster_diagram_without_overlapping() {
-    let few = [
-        (922.0, 216.0),
-        (660.0, 212.0),
-        (654.0, 150.0),
-        (472.0, 184.0),
-        (390.0, 248.0),
-    ];
-    // The panel is taller for more than three members.
-    let many = [(922.0, 270.0), (660.0, 240.0), (390.0, 320.0)];
-    for members in 1..=7 {
-        for (w, h) in if members > 3 { &many[..] } else { &few[..] }
-            .iter()
-            .copied()
-        {
-            let layout = Layout::new(members, Size::new(w, h), Detail::Protocol);
-            let (radius, Size { w, h }) = (layout.ring_radius(), layout.size);
-            for (nth, place) in layout.members.iter().enumerate() {
-                let Point { x, y } = *place;
-                let inside = x >= radius && x <= w - radius && y >= radius && y <= h - radius;
-                assert!(inside, "member {nth} of {members} at {x} {y} in {w}×{h}");
-                for other in &layout.members[..nth] {
-                    let gap = place.distance(*other);
-                    assert!(
-                        gap > 2.0 * radius,
-                        "{members} members, {gap} apart in {w}×{h}"
-                    );
-                }
-            }
-        }
-    }
-}
-
-#[test]
-fn member_labels_fit_without_overlapping_at_any_panel_size() {
-    let widths = [
-        260.0, 300.0, 360.0, 390.0, 480.0, 560.0, 660.0, 900.0, 1_440.0,
-    ];
-    for members in 1..=7 {
-        for w in widths {
-            for h in [100.0, 115.0, 150.0, 190.0, 240.0, 320.0, 500.0, 760.0] {
-                let layout = Layout::new(members, Size::new(w, h), Detail::Protocol);
-                let boxes: Vec<Rect> = layout
-                    .captions
-                    .iter()
-                    .map(|caption| caption.bounds)
-                    .collect();
-                for (nth, own) in boxes.iter().enumerate() {
-                    let inside = own.x >= -2.0
-                        && own.x + own.w <= layout.size.w + 2.0
-                        && own.y >= 0.0
-                        && own.y + own.h <= layout.size.h + 2.0;
-                    assert!(
-                        inside,
-                        "{members} in {w}×{h}: {nth} at {own:?} of {layout:?}"
-                    );
-                    let overlaps = boxes[..nth].iter().any(|rect| rect.intersects(*own));
-                    assert!(!overlaps, "{members} in {w}×{h}: {boxes:?}");
-                }
-            }
-        }
-    }
-}
 
 #[test]
 fn message_label_is_visible_along_most_of_its_path() {
@@ -87,7 +20,7 @@ fn message_label_is_visible_along_most_of_its_path() {
         (390.0, 500.0),
     ];
     for (w, h) in stages {
-        let layout = Layout::new(3, Size::new(w, h), Detail::Protocol);
+        let layout = Layout::new(3, Size::new(w, h), 0.0);
         for (from, to) in [(0, 1), (1, 0), (0, 2), (2, 0), (1, 2), (2, 1)] {
             let shown = |step: u32| {
                 let at = message_path_between(&layout, from, to).point_at(f64::from(step) / 20.0);
@@ -106,43 +39,8 @@ fn message_label_is_visible_along_most_of_its_path() {
 }
 
 #[test]
-fn client_badges_do_not_overlap_members_or_labels_or_each_other() {
-    for members in 1..=7 {
-        for w in [300.0, 360.0, 390.0, 480.0, 560.0, 660.0, 900.0, 1_440.0] {
-            for h in [100.0, 115.0, 150.0, 190.0, 240.0, 320.0, 500.0, 760.0] {
-                let layout = Layout::new(members, Size::new(w, h), Detail::Protocol);
-                let clients = Vec::from_iter((0..members).map(|member| (Some(member), 58.0)));
-                let size = Size::new(58.0, client_height(&layout));
-                let centers = place_clients(&layout, &clients).into_iter().flatten();
-                let chips: Vec<Rect> = centers.map(|at| Rect::centered(at, size)).collect();
-                assert!(
-                    members > 3 || !chips.is_empty(),
-                    "{members} in {w}×{h}: no client fits"
-                );
-                for (nth, own) in chips.iter().enumerate() {
-                    let is_clear = |at: &Point| own.distance(*at) > layout.ring_radius();
-                    assert!(
-                        layout.members.iter().all(is_clear),
-                        "{members} in {w}×{h}: {own:?}"
-                    );
-                    let labels = layout.captions.iter().map(|caption| caption.bounds);
-                    let others = chips[..nth].iter().copied();
-                    let overlaps = labels.chain(others).find(|rect| rect.intersects(*own));
-                    assert!(
-                        overlaps.is_none(),
-                        "{members} in {w}×{h}: {own:?} on {overlaps:?}"
-                    );
-                    let inside = own.x >= 0.0 && own.x + own.w <= layout.size.w;
-                    assert!(inside, "{members} in {w}×{h}: {own:?} of {:?}", layout.size);
-                }
-            }
-        }
-    }
-}
-
-#[test]
 fn message_paths_start_and_end_at_the_edges_of_the_member_circles() {
-    let layout = Layout::new(3, Size::new(660.0, 212.0), Detail::Protocol);
+    let layout = Layout::new(3, Size::new(660.0, 212.0), 0.0);
     for (from, to) in [(0, 1), (1, 0), (0, 2), (2, 1)] {
         let lane = message_path_between(&layout, from, to);
         for (end, member) in [(lane.start, from), (lane.end, to)] {

@@ -7,7 +7,7 @@ use ui_base::drawing::geometry::{
     Point,
     cut::{connected_groups, crossed_links},
     links::message_path_between,
-    members::{Detail, Layout},
+    members::Layout,
 };
 use ui_cluster::diagram::{
     link_menu::render_link_menu,
@@ -25,7 +25,7 @@ use super::{
 };
 
 fn three_member_layout() -> Layout {
-    Layout::new(3, ui_cluster::stage::DEFAULT_SIZE, Detail::Protocol)
+    Layout::new(3, ui_cluster::cluster::DEFAULT_SIZE, 0.0)
 }
 
 /// Returns the end points of a line that crosses both links of the third member.

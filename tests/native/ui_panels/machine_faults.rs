@@ -6,10 +6,7 @@ use std::rc::Rc;
 use session::view::{self, DiskState, Power};
 use sim::{Delay, Exit};
 use ui_base::{
-    drawing::geometry::{
-        members::{Detail, Layout},
-        text,
-    },
+    drawing::geometry::{members::Layout, text},
     i18n::Strings,
 };
 use ui_cluster::{
@@ -30,11 +27,7 @@ use super::{
 };
 
 fn render_cluster_diagram(view: &view::Cluster, strings: &'static Strings) -> String {
-    let layout = Layout::new(
-        view.members.len(),
-        ui_cluster::stage::DEFAULT_SIZE,
-        Detail::Protocol,
-    );
+    let layout = Layout::new(view.members.len(), ui_cluster::cluster::DEFAULT_SIZE, 0.0);
     render_html(render_layer(&ProtocolLayer {
         view: Rc::new(view.clone()),
         layout: Rc::new(layout),

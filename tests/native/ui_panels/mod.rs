@@ -2,7 +2,7 @@
 //! labels, counts and positions.
 
 mod cluster_diagram;
-mod cluster_overview;
+mod cluster_layout;
 mod cluster_strings;
 mod decision_text;
 mod geometry;

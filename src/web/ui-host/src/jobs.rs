@@ -8,7 +8,7 @@ use ui_base::{
     i18n::Strings,
 };
 
-const KEY_COLUMNS_MAX: usize = 16;
+const KEY_COLUMNS_MAX: usize = 48;
 
 /// Returns the name of a kind of job.
 pub fn describe(kind: &JobKind, words: &Strings) -> String {

@@ -129,3 +129,38 @@ fn a_second_contender_is_never_called_the_holder() {
         }
     ));
 }
+
+#[test]
+fn only_a_job_that_ends_by_itself_is_listed_as_ended() {
+    for command in ["watch a", "lock m", "lease keep-alive $LEASE"] {
+        let mut session = session_after(&["lease grant 60", command]);
+        advance(&mut session, Micros::from_secs(2));
+        stop_first_job(&mut session);
+        assert_eq!(session.ended_jobs(), [], "{command} was stopped");
+    }
+    let session = session_after(&["lease grant 60", "lease keep-alive --once $LEASE"]);
+    assert_eq!(session.ended_jobs(), []);
+
+    let mut session = session_after(&["lease grant 5", "lease keep-alive $LEASE"]);
+    enter(&mut session, "lease revoke $LEASE");
+    advance(&mut session, Micros::from_secs(5));
+    let ended = session.ended_jobs();
+    let letter = "A".to_owned();
+    assert_eq!(ended.len(), 1);
+    assert_eq!(ended[0].kind, JobKind::Renewing { letter });
+    assert!(ended[0].line.ends_with("lease keep-alive $LEASE"));
+}
+
+#[test]
+fn an_ended_watch_is_listed_until_it_is_started_again() {
+    let watch = "watch a --endpoints=127.0.0.1:32379";
+    let mut session = session_after(&[watch]);
+    enter(&mut session, "sim isolate infra3");
+    advance(&mut session, Micros::from_secs(10));
+    let kinds = Vec::from_iter(session.ended_jobs().into_iter().map(|job| job.kind));
+    assert_eq!(kinds, [JobKind::Watching { key: "a".into() }]);
+    enter(&mut session, "sim heal");
+    advance(&mut session, Micros::from_secs(10));
+    enter(&mut session, watch);
+    assert_eq!(session.ended_jobs(), []);
+}

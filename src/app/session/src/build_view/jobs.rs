@@ -11,7 +11,7 @@ use crate::{
 };
 use ctl::job::Signal;
 use sim::{Owner, Power};
-use units::{Arrange as _, LeaseId};
+use units::{Arrange as _, LeaseId, Micros};
 
 impl Scene {
     /// Returns the kind and the leases of a command that has a stream open or is a Go program. The
@@ -88,6 +88,9 @@ fn stop_action(shell: &Shell, command: &RunningCommand, is_background: bool) -> 
 /// The number of transcript lines that are searched for an earlier Ctrl-C.
 const RECENT_LINES: u64 = 100;
 
+/// The time that a new job may take to connect before it counts as reconnecting.
+const FIRST_CONNECTION_TIME: Micros = Micros::from_ms(100);
+
 impl Session {
     /// Returns the jobs, oldest first.
     pub fn jobs(&self) -> Vec<Job> {
@@ -157,6 +160,10 @@ impl Session {
                 .pending_calls_of(Owner(run))
                 .find_map(|call| call.member)
         };
+        let is_reconnecting = stream
+            .as_ref()
+            .is_some_and(|stream| stream.member.is_none())
+            && world.now().since(command.started_at) > FIRST_CONNECTION_TIME;
         Some(Job {
             run,
             shell: shell.name.clone(),
@@ -169,6 +176,7 @@ impl Session {
             is_stalled: !is_served
                 || scene.frozen.contains_key(&run)
                 || world.is_client_partitioned(Owner(run)),
+            is_reconnecting,
             has_one_endpoint: endpoints.len() == 1,
             is_background,
             is_reading: !is_background && command.program.is_reading_terminal(),

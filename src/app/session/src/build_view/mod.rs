@@ -7,6 +7,7 @@ mod cluster;
 mod console;
 mod console_rows;
 mod decisions;
+mod ended_jobs;
 mod export_steps;
 mod faults;
 mod go_run;

@@ -156,6 +156,8 @@ pub(crate) struct Chunk {
 #[derive(Clone, Debug)]
 pub(crate) struct Output {
     pub(crate) source: Source,
+    /// What kind of client the command was when it last printed as one. `source` has only its first moment.
+    pub(crate) last_client: Option<Arc<(JobKind, Vec<LeaseId>)>>,
     /// The command line, or `None` if an earlier entry has it.
     pub(crate) typed: Option<Arc<Line>>,
     pub(crate) chunks: List<Chunk>,
@@ -170,6 +172,7 @@ impl Output {
     pub(super) fn new(at: Position, mut pending: PendingOutput) -> Self {
         let mut output = Self {
             source: pending.source.clone(),
+            last_client: None,
             role: pending
                 .typed
                 .as_ref()
@@ -198,6 +201,7 @@ impl Output {
     }
 
     pub(super) fn extend(&mut self, at: Position, mut pending: PendingOutput) {
+        self.last_client = pending.source.client.take().or(self.last_client.take());
         self.end = pending.end.map(|summary| (at, summary));
         if self.failed_comparisons.is_none() && !pending.delivery.failed_comparisons.is_empty() {
             self.failed_comparisons =

@@ -21,6 +21,8 @@ pub struct Job {
     /// Whether the job's requests cannot be served, because of a fault in the job, its member or
     /// the cluster.
     pub is_stalled: bool,
+    /// Whether the job has lost its connection, and is trying to open another.
+    pub is_reconnecting: bool,
     /// Whether the job has no other member to turn to.
     pub has_one_endpoint: bool,
     /// Whether the job was started with `&`, so that Ctrl-C does not reach it.
@@ -29,6 +31,15 @@ pub struct Job {
     pub is_reading: bool,
     /// The input that stops the job. For a job that has ignored Ctrl-C, it is SIGKILL.
     pub stop: Input,
+}
+
+/// A job that has ended without being stopped.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EndedJob {
+    pub run: u64,
+    pub kind: JobKind,
+    /// The command line that starts it again.
+    pub line: String,
 }
 
 /// What a job does. `letter` is the label of its lease.

@@ -15,7 +15,7 @@ pub use console::{
     CommandOutput, Comparison, Console, ConsoleEntry, ConsoleQuery, EntryContent, EntryRequest,
     OutputRow,
 };
-pub use jobs::{Job, JobKind, Renewal};
+pub use jobs::{EndedJob, Job, JobKind, Renewal};
 pub use marks::{ClusterNews, Mark, MarkKind};
 pub use store::{
     Group, GroupStep, LeaseModel, LockRequest, ModelQuery, Row, StaleRead, StoreModel,

@@ -54,7 +54,7 @@ fn window_size() -> Option<Size> {
 }
 
 /// Sets CSS properties of an element to values in pixels.
-fn set_pixel_styles(element: &HtmlElement, properties: &[(&str, f64)]) {
+pub fn set_pixel_styles(element: &HtmlElement, properties: &[(&str, f64)]) {
     for (name, value) in properties {
         drop(
             element

@@ -1,229 +1,195 @@
-//! Chooses the clients that the cluster picture draws, and their labels.
+//! Chooses the clients that get a row in the cluster picture: the shells, then the jobs in the order in
+//! which they started, then the external clients.
 
 use super::LessonOptions;
 use crate::i18n::ClusterStrings as _;
 use session::{
-    model::{Job, JobKind},
-    view::ClientActor,
+    FIRST_SHELL,
+    model::{EndedJob, Job, JobKind},
+    view::{ClientActor, ClientMessage, Power},
 };
-use ui_base::{drawing::geometry::text::elide_middle, i18n::Strings, labels};
-use ui_host::{PanelProps, active_shell::active_shell_name, host::Session, jobs::named_jobs};
+use ui_host::{
+    PanelProps,
+    active_shell::active_shell_name,
+    host::Session,
+    jobs::{describe, named_jobs},
+};
+use units::Arrange as _;
 
-const MAX_CLIENTS: usize = 6;
-/// The length to which the second line of a job's name is shortened, normally and in a narrow picture.
-const SUBJECT_CHARS_MAX: [usize; 2] = [18, 11];
-/// The length of each line of a command's label.
-const COMMAND_CHARS_MAX: usize = 12;
-/// A job's name is wrapped if it is longer than this.
-const LINE_CHARS_MAX: usize = 9;
-
-#[derive(Default)]
-pub(super) struct ClientLabel {
-    pub text: String,
-    /// Whether the client is a job that gets no responses.
-    pub is_stalled: bool,
-    /// The value of `data-client`, which gives a job the color of its chip in the console.
-    pub color: Option<&'static str>,
-    /// The run ID of the client's job.
-    pub run: Option<u64>,
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum ClientState {
+    #[default]
+    Idle,
+    Busy,
+    /// It is in line for a lock or an election, or reads what the user types.
+    Waiting,
+    Reconnecting,
+    /// It is connected, but gets no responses.
+    Unanswered,
+    TimedOut,
+    Crashed,
+    Ended,
 }
 
-/// Breaks a name at its first space.
-fn wrap(name: &str, is_narrow: bool) -> String {
-    let subject_chars = SUBJECT_CHARS_MAX[usize::from(is_narrow)];
-    match name
-        .split_once(' ')
-        .filter(|_| name.chars().count() > LINE_CHARS_MAX)
-    {
-        Some((first, rest)) => format!(
-            "{}\n{}",
-            elide_middle(first, 12),
-            elide_middle(rest, subject_chars)
-        ),
-        None => elide_middle(name, 12),
+/// What a row stands for.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Source {
+    Shell(String),
+    Job(Job),
+    Ended(EndedJob),
+    /// A real program that is connected through the server, by its index.
+    External(usize),
+}
+
+pub(super) struct Client {
+    pub source: Source,
+    pub name: String,
+    pub member: Option<usize>,
+    pub state: ClientState,
+    pub messages: Vec<ClientMessage>,
+}
+
+impl Client {
+    pub(super) fn job_kind(&self) -> Option<&JobKind> {
+        match &self.source {
+            Source::Job(Job { kind, .. }) | Source::Ended(EndedJob { kind, .. }) => Some(kind),
+            Source::Shell(_) | Source::External(_) => None,
+        }
+    }
+
+    pub(super) fn run(&self) -> Option<u64> {
+        match self.source {
+            Source::Job(Job { run, .. }) | Source::Ended(EndedJob { run, .. }) => Some(run),
+            Source::Shell(_) | Source::External(_) => None,
+        }
+    }
+
+    fn new(source: Source, name: String, member: Option<usize>, state: ClientState) -> Self {
+        Self {
+            source,
+            name,
+            member,
+            state,
+            messages: Vec::new(),
+        }
     }
 }
 
-/// Breaks a command line between words, and keeps its start, as its chip does.
-fn wrap_command(command: &str) -> String {
-    let spaces = command.match_indices(' ').map(|(index, _)| index);
-    let Some(end) = spaces
-        .take_while(|index| *index <= COMMAND_CHARS_MAX)
-        .last()
-    else {
-        return elide_middle(command, COMMAND_CHARS_MAX);
+fn job_state(pane: &PanelProps, job: &Job) -> ClientState {
+    let is_down = |member: usize| pane.host.cluster().members[member].power == Power::Down;
+    match job.kind {
+        _ if job.is_reconnecting || job.member.is_some_and(is_down) => ClientState::Reconnecting,
+        _ if job.is_stalled => ClientState::Unanswered,
+        _ if job.is_reading => ClientState::Waiting,
+        JobKind::Lock { is_waiting, .. } | JobKind::Election { is_waiting, .. } if is_waiting => {
+            ClientState::Waiting
+        }
+        _ => ClientState::Busy,
+    }
+}
+
+/// Returns the row of a shell, unless the user has nothing to do with it. `job` runs in its foreground.
+fn shell_client(
+    pane: &PanelProps,
+    staging: Option<&LessonOptions>,
+    actor: &ClientActor,
+    job: Option<&Job>,
+) -> Option<Client> {
+    let (host, shell) = (&pane.host, &actor.shell);
+    let is_own = host.read(|session| session.prompt_shell() == shell);
+    let is_hidden =
+        host.read(|session| session.was_shell_left(shell)) || (host.has_single_prompt() && !is_own);
+    if is_hidden && (job.is_some() || !actor.is_busy) {
+        return None;
+    }
+    let lesson = staging.filter(|_| !session::is_numbered_shell(shell));
+    let name = match lesson {
+        _ if is_own && host.is_learn_view() => pane.words.picture().you.to_owned(),
+        Some(lesson) => lesson.client_name(shell),
+        None => pane.words.shell_name(shell),
     };
-    let mut rest = command[end + 1..].chars();
-    let mut second = String::from_iter(rest.by_ref().take(COMMAND_CHARS_MAX - 1));
-    second.extend(rest.next().map(|_| '…'));
-    format!("{}\n{second}", &command[..end])
-}
-
-fn job_label(job: &Job, name: &str, is_narrow: bool, words: &Strings) -> ClientLabel {
-    ClientLabel {
-        text: match job.kind {
-            JobKind::Command(_) => wrap_command(name),
-            _ => wrap(&labels::job_label(job, name, words), is_narrow),
-        },
-        run: Some(job.run),
-        is_stalled: job.is_stalled,
-        color: match job.kind {
-            JobKind::Watching { .. } => Some("watch"),
-            JobKind::Lock {
-                is_waiting: true, ..
-            }
-            | JobKind::Election {
-                is_waiting: true, ..
-            } => Some("waiting"),
-            JobKind::Renewing { .. } | JobKind::Lock { .. } | JobKind::Election { .. } => {
-                Some("lease")
-            }
-            _ => None,
-        },
+    let next_member = || host.read(|session| session.member_for_next_command(shell));
+    // The console reports the outcome of the user's own commands.
+    let (member, state) = match (staging, job) {
+        (_, Some(job)) if lesson.is_some() => (job.member.or(actor.member), job_state(pane, job)),
+        (_, Some(_)) => (next_member(), ClientState::Idle),
+        _ if actor.is_busy => (actor.member, ClientState::Busy),
+        (Some(_), _) if actor.is_interrupted && shell != FIRST_SHELL => {
+            (None, ClientState::Crashed)
+        }
+        (Some(_), _) if actor.has_timed_out => (actor.member, ClientState::TimedOut),
+        (Some(_), _) => (actor.member, ClientState::Idle),
+        (None, _) => (next_member(), ClientState::Idle),
+    };
+    let mut client = Client::new(Source::Shell(shell.clone()), name, member, state);
+    if job.is_none() || lesson.is_some() {
+        client.messages.clone_from(&actor.messages);
     }
+    Some(client)
 }
 
-/// Returns the real clients that are connected through the server.
-fn external_clients(pane: &PanelProps) -> Vec<(ClientActor, ClientLabel)> {
-    let cluster = pane.host.cluster();
+/// Returns the clients in the order of their rows. A client that a lesson names has one row, whatever
+/// it runs.
+pub(super) fn choose_clients(
+    pane: &PanelProps,
+    staging: Option<&LessonOptions>,
+    ended: &[EndedJob],
+) -> Vec<Client> {
+    let (host, words) = (&pane.host, pane.words);
+    let (actors, jobs) = (host.read(Session::client_actors), named_jobs(host, words));
+    let runs = |actor: &ClientActor, job: &Job| job.shell == actor.shell && !job.is_background;
+    let shell = |actor: &ClientActor| {
+        let job = jobs.iter().map(|(job, _)| job).find(|job| runs(actor, job));
+        shell_client(pane, staging, actor, job)
+    };
+    let mut clients: Vec<Client> = actors.iter().filter_map(shell).collect();
+    let is_shell = |client: &Client, name: &str| matches!(&client.source, Source::Shell(shell) if shell == name);
+    // The user's own shell comes first, also when it is a later copy.
+    let own = host.read(|session| session.prompt_shell().to_owned());
+    clients.arrange_by_key(|client| !is_shell(client, &own));
+    // A shell that has a row only while it is busy comes last, where it moves no other row.
+    let active = active_shell_name(host);
+    let is_passing = |client: &mut Client| match &client.source {
+        Source::Shell(shell) if *shell != own && *shell != active => {
+            host.has_single_prompt() || host.read(|session| session.was_shell_left(shell))
+        }
+        _ => false,
+    };
+    let passing: Vec<Client> = clients.extract_if(.., is_passing).collect();
+
+    let has_row = |job: &Job| {
+        staging.is_none() || (session::is_numbered_shell(&job.shell) && !job.is_background)
+    };
+    let running = jobs.into_iter().filter(|(job, _)| has_row(job));
+    let running = running.map(|(job, name)| {
+        let actor = actors.iter().find(|actor| runs(actor, &job));
+        let (member, state) = (job.member.or_else(|| actor?.member), job_state(pane, &job));
+        Client {
+            messages: actor.map_or_default(|actor| actor.messages.clone()),
+            ..Client::new(Source::Job(job), name, member, state)
+        }
+    });
+    let ended = ended.iter().map(|job| {
+        let name = describe(&job.kind, words);
+        Client::new(Source::Ended(job.clone()), name, None, ClientState::Ended)
+    });
+    let mut jobs: Vec<Client> = running.chain(ended).collect();
+    jobs.arrange_by_key(Client::run);
+    clients.extend(jobs);
+
+    let cluster = host.cluster();
     let external = cluster
         .clients
         .iter()
         .filter(|client| client.shell.is_none());
-    external
-        .map(|client| {
-            let actor = ClientActor {
-                member: client.member,
-                is_busy: client.busy,
-                ..ClientActor::default()
-            };
-            let label = ClientLabel {
-                text: elide_middle(&client.title, 12),
-                ..ClientLabel::default()
-            };
-            (actor, label)
-        })
-        .collect()
-}
-
-/// Returns the playground's clients: the user, the jobs, and the other shells while they are busy.
-pub(super) fn choose_playground_clients(
-    pane: &PanelProps,
-    is_narrow: bool,
-) -> Vec<(ClientActor, ClientLabel)> {
-    let (host, active) = (&pane.host, active_shell_name(&pane.host));
-    let (actors, jobs) = (
-        host.read(Session::client_actors),
-        named_jobs(host, pane.words),
-    );
-    let runs = |actor: &ClientActor, job: &Job| job.shell == actor.shell && !job.is_background;
-    let runs_job = |actor: &ClientActor| jobs.iter().any(|(job, _)| runs(actor, job));
-    let label = |text| ClientLabel {
-        text,
-        ..ClientLabel::default()
-    };
-    let waiting = actors
-        .iter()
-        .find(|actor| actor.shell == active && actor.is_busy && !runs_job(actor));
-    let user = waiting.cloned().unwrap_or_else(|| ClientActor {
-        member: host.read(|session| session.member_for_next_command(&active)),
-        ..ClientActor::default()
-    });
-    let mut clients = vec![(user, label(pane.words.picture().you.to_owned()))];
-    clients.extend(jobs.iter().map(|(job, name)| {
-        let actor = actors.iter().find(|actor| runs(actor, job));
-        let actor = ClientActor {
-            member: job.member.or_else(|| actor?.member),
-            is_busy: true,
-            ..actor.cloned().unwrap_or_default()
+    clients.extend(external.enumerate().map(|(index, client)| {
+        let state = match client.busy {
+            true => ClientState::Busy,
+            false => ClientState::Idle,
         };
-        (actor, job_label(job, name, is_narrow, pane.words))
+        let name = client.title.clone();
+        Client::new(Source::External(index), name, client.member, state)
     }));
-    let others = actors
-        .iter()
-        .filter(|actor| actor.is_busy && actor.shell != active && !runs_job(actor));
-    clients.extend(others.map(|actor| {
-        let text = elide_middle(&pane.words.shell_name(&actor.shell), 12);
-        (actor.clone(), label(text))
-    }));
-    clients.extend(external_clients(pane));
-    clients.truncate(MAX_CLIENTS);
-    clients
-}
-
-/// Returns each shell, background job and external client with its label. If there are too many, idle
-/// ones are left out first, and never the one that the user types in. With `Mode::Workbench`, the
-/// shells keep their own names.
-pub(super) fn choose_clients(
-    pane: &PanelProps,
-    staging: Option<&LessonOptions>,
-    shows_protocol: bool,
-) -> Vec<(ClientActor, ClientLabel)> {
-    let (host, active) = (&pane.host, active_shell_name(&pane.host));
-    let (jobs, own) = (
-        named_jobs(host, pane.words),
-        host.read(|session| session.prompt_shell().to_owned()),
-    );
-    let plain = |text: String| ClientLabel {
-        text,
-        ..ClientLabel::default()
-    };
-    let label_job = |job: &Job, name: &str| {
-        let mut label = job_label(job, name, false, pane.words);
-        // Its boxes have room for one line.
-        if shows_protocol {
-            label.text = elide_middle(&label.text.replace('\n', " "), 16);
-        }
-        label
-    };
-    let labeled = |actor: ClientActor| {
-        let is_left = host.read(|session| session.was_shell_left(&actor.shell));
-        let job = jobs
-            .iter()
-            .find(|(job, _)| job.shell == actor.shell && !job.is_background);
-        let label = match (staging, job) {
-            (_, None) if is_left && !actor.is_busy => return None,
-            (_, Some((job, name)))
-                if session::is_numbered_shell(&actor.shell) && (is_left || staging.is_none()) =>
-            {
-                label_job(job, name)
-            }
-            _ if actor.shell == own && host.is_learn_view() => {
-                plain(pane.words.picture().you.to_owned())
-            }
-            (Some(staging), _) if !session::is_numbered_shell(&actor.shell) => {
-                plain(staging.client_name(&actor.shell))
-            }
-            _ => ClientLabel {
-                is_stalled: staging.is_none() && job.is_some_and(|(job, _)| job.is_stalled),
-                ..plain(elide_middle(&pane.words.shell_name(&actor.shell), 12))
-            },
-        };
-        Some((actor, label))
-    };
-    let mut clients: Vec<_> = host
-        .read(Session::client_actors)
-        .into_iter()
-        .filter_map(labeled)
-        .collect();
-    let connected = |member, is_busy| ClientActor {
-        member,
-        is_busy,
-        ..ClientActor::default()
-    };
-    let background = jobs
-        .iter()
-        .filter(|(job, _)| job.is_background && staging.is_none());
-    clients
-        .extend(background.map(|(job, name)| (connected(job.member, true), label_job(job, name))));
-    clients.extend(external_clients(pane));
-    while clients.len() > MAX_CLIENTS {
-        let last = |may_be_busy: bool| {
-            clients
-                .iter()
-                .rposition(|(actor, _)| actor.shell != active && (may_be_busy || !actor.is_busy))
-        };
-        clients.remove(last(false).or(last(true)).unwrap_or(0));
-    }
+    clients.extend(passing);
     clients
 }

@@ -1,21 +1,19 @@
-//! What is wrong with a member. A challenge shows this under the member, instead of its latest write.
+//! What is wrong with a member. A challenge shows this as its label.
 
-use super::{ClusterRenderer, messages::Drawing};
+use super::{ClusterRenderer, captions::Part};
 use session::task::TaskKind;
 use ui_base::{
     drawing::{
-        geometry::{Point, Rect, Size, text::sans_width},
+        geometry::{Rect, members::MIN_FONT, text::sans_width},
         svg,
     },
     platform::route::Screen,
 };
 
 const BYTES_PER_KB: u64 = 1_000;
-const FONT_SIZE: f64 = 12.0;
-const LABEL_HEIGHT: f64 = 20.0;
 
 impl ClusterRenderer<'_> {
-    pub(super) fn render_condition(&self, kind: TaskKind, member: usize) -> Option<Drawing> {
+    pub(super) fn condition(&self, kind: TaskKind, member: usize) -> Option<Part<'_>> {
         // A lab sheet is graded, and finding the problem is part of it.
         if let Some(Screen::Sheet(_)) = self.pane.host.page() {
             return None;
@@ -27,27 +25,24 @@ impl ClusterRenderer<'_> {
             _ if disk.damaged => (self.words.damaged_log.to_owned(), 0.0),
             _ => return None,
         };
-        let size = Size::new(sans_width(&label, FONT_SIZE) + 14.0, LABEL_HEIGHT);
-        let (at, margin) = (self.layout.members[member], size.w / 2.0 + 2.0);
-        let center = Point::new(
-            at.x.min(self.layout.size.w - margin).max(margin),
-            self.layout.label_center(member).y,
-        );
-        let area = Rect::centered(center, size);
-        let gauge = Rect {
-            w: area.w * filled,
-            ..area
-        };
         let class = match kind == TaskKind::Full && filled <= 0.5 {
             true => "member-condition",
             false => "member-condition member-condition--bad",
         };
-        let parts = vec![
-            svg::rect("member-condition__box", area, 4.0),
-            svg::rect("member-condition__gauge", gauge, 4.0),
-            svg::text("middle", center, FONT_SIZE, label),
-        ];
-        Some((svg::group(class, parts), Some(area)))
+        let width = sans_width(&label, MIN_FONT) + 8.0;
+        let draw = move |area: Rect| {
+            let gauge = Rect {
+                w: area.w * filled,
+                ..area
+            };
+            let parts = vec![
+                svg::rect("member-condition__box", area, 4.0),
+                svg::rect("member-condition__gauge", gauge, 4.0),
+                svg::text("middle", area.center(), MIN_FONT, label),
+            ];
+            svg::group(class, parts)
+        };
+        Some(Part(width, Box::new(draw)))
     }
 
     /// Returns a label with the size of the member's database, and the share of the quota that it uses.

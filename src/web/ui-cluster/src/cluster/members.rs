@@ -1,59 +1,39 @@
-//! Makes members and links clickable, and annotates them with faults and writes.
+//! Makes members and links clickable, and marks their roles and faults.
 
 use raft::Role;
 use yew::prelude::*;
 
-use super::{
-    ClusterRenderer,
-    messages::{Drawing, is_write},
-};
+use super::ClusterRenderer;
 use crate::diagram::{
-    link::{render_cut_mark, render_scissors, render_wire},
+    link::{linked_pairs, render_cut_mark, render_scissors, render_wire},
     link_faults::is_cut_between,
-    member::{render_member_body, render_menu_mark, render_term},
+    machine_faults::render_machine_badges,
+    member::{render_member_body, render_menu_mark},
     overlay::{Overlay, StageAction},
 };
 use crate::{i18n::ClusterStrings as _, log::FIRST_LEADER_TERM};
 use lesson::{Target, puzzle::Move};
-use session::model::ParsedCommand;
-use session::view::{DroppedEntry, EntryAction, LogEntry, Member, Power, RequestOutcome};
+use session::view::{Member, Power};
 use sim::Delay;
 use ui_base::{
     command::UiCommand,
     drawing::{
         geometry::{
-            Point, Rect, Size, circle_dash_array,
-            links::{Segment, message_path_between},
-            overview, svg_number,
-            text::{elide_middle, mono_width, sans_width},
+            Rect, Size, circle_dash_array, members::MIN_FONT, svg_number, text::sans_width,
         },
-        svg::{self, centered_rect},
+        svg,
     },
     platform::{browser, keys::key_name},
 };
-use ui_host::{PanelProps, follow::Subject};
-use units::Index;
+use ui_host::follow::Subject;
 
-/// Outside a lesson, a dropped entry is shown until this many later ones are committed.
-const DROPPED_SHOWN_FOR: u64 = 4;
-
-/// The distances from its link at which a fault's label may stand, in order of preference.
-const FAULT_LABEL_OFFSETS: [f64; 7] = [0.0, 8.0, -8.0, 16.0, -16.0, 24.0, -24.0];
-
-pub(super) fn last_dropped_entry(
-    pane: &PanelProps,
-    member: usize,
-    is_lesson: bool,
-) -> Option<DroppedEntry> {
-    pane.host.read(|session| {
-        let first = if is_lesson {
-            0
-        } else {
-            session.commit_index().0.saturating_sub(DROPPED_SHOWN_FOR)
-        };
-        session.dropped_entries(member, Index(first)).pop()
-    })
-}
+/// The positions along its link, and the distances from it, that are tried for a fault's label.
+const FAULT_LABEL_FRACTIONS: [f64; 5] = [0.5, 0.38, 0.62, 0.28, 0.72];
+const FAULT_LABEL_OFFSETS: [f64; 5] = [0.0, 14.0, -14.0, 26.0, -26.0];
+/// The radius from which a member has room for a third line of text.
+const TERM_RADIUS: f64 = 30.0;
+/// Half the side of the area in which a link can be clicked.
+const LINK_TARGET_RADIUS: f64 = 16.0;
 
 /// A follower that hears heartbeats resets its timer every tick or two.
 pub(super) fn is_timer_drawn(member: &Member) -> bool {
@@ -72,13 +52,14 @@ fn press_with_keys(on_press: Callback<()>) -> Callback<KeyboardEvent> {
 
 impl ClusterRenderer<'_> {
     /// A term means nothing to a newcomer until there has been an election to see.
-    fn shows_terms(&self) -> bool {
-        browser::is_presenting()
-            || self
-                .cluster
-                .members
-                .iter()
-                .any(|member| member.term.0 > FIRST_LEADER_TERM)
+    pub(super) fn shows_terms(&self) -> bool {
+        let mut members = self.cluster.members.iter();
+        self.staging.is_none()
+            && (browser::is_presenting() || members.any(|member| member.term.0 > FIRST_LEADER_TERM))
+    }
+
+    pub(super) fn has_term_inside(&self) -> bool {
+        self.layout.radius >= TERM_RADIUS && !self.layout.captions.is_empty()
     }
 
     pub(super) fn moves(&self) -> Option<&[Move]> {
@@ -139,19 +120,9 @@ impl ClusterRenderer<'_> {
                     .all(|end| one == name(*end) || other == name(*end)),
                 _ => false,
             });
-        if let Some(index) = member.filter(|_| is_selected) {
+        if let Some(index) = member.filter(|_| is_selected || highlight.is_some()) {
             let (at, radius) = (self.layout.members[index], self.layout.ring_radius());
             children.insert(0, svg::circle("learn-spot", at, radius));
-        } else if let Some(index) = member.filter(|_| highlight.is_some()) {
-            let (at, half) = (self.layout.members[index], self.layout.ring_radius() + 3.0);
-            children.insert(
-                0,
-                svg::rect(
-                    "learn-spot",
-                    centered_rect(at.x - half, at.x + half, at.y, 2.0 * half),
-                    12.0,
-                ),
-            );
         }
         let is_button = !matches!(offered, Some(None))
             && self.staging.is_none_or(|staging| staging.is_interactive);
@@ -167,104 +138,46 @@ impl ClusterRenderer<'_> {
         }
     }
 
-    /// Wraps the SVG of a client in a button that opens its job's menu.
-    pub(super) fn render_job_button(
-        &self,
-        (class, label): (&'static str, &super::clients::ClientLabel),
-        run: u64,
-        parts: Vec<Html>,
-    ) -> Html {
-        let open = self
-            .on_act
-            .reform(move |()| StageAction::Open(Overlay::Client(run)));
-        html! {
-            <g {class} data-client={label.color} data-job={run.to_string()} role="button" tabindex="0" aria-haspopup="menu"
-                aria-label={label.text.replace('\n', " ")} onclick={open.reform(|_| ())} onkeydown={press_with_keys(open)}>{ for parts }</g>
+    /// Returns a word for a link that loses or delays messages in either direction, and is not cut.
+    fn link_fault(&self, a: usize, b: usize) -> Option<&'static str> {
+        let links = || {
+            let all = self.cluster.links.iter();
+            all.filter(|link| [[a, b], [b, a]].contains(&[link.from, link.to]))
+        };
+        match () {
+            () if is_cut_between(self.cluster, a, b) => None,
+            () if links().any(|link| link.loss_ppm > 0) => Some(self.words.lossy),
+            () => (links().any(|link| link.delay != Delay::default())).then_some(self.words.slow),
         }
     }
 
-    /// Returns a label for the link between two members if it loses or delays messages in either
-    /// direction, and the place where the label covers no other text.
-    pub(super) fn link_fault_label(&self, a: usize, b: usize) -> Option<(&'static str, Rect)> {
-        let links = || {
-            self.cluster
-                .links
-                .iter()
-                .filter(|link| [[a, b], [b, a]].contains(&[link.from, link.to]))
+    /// Returns the faulty links whose label has found a place, with that label and its area.
+    pub(super) fn link_fault_labels(&self) -> Vec<((usize, usize), &'static str, Rect)> {
+        let (layout, mut placer) = (self.layout, self.layout.placer());
+        let cut = layout
+            .pairs()
+            .filter(|(a, b)| is_cut_between(self.cluster, *a, *b));
+        (placer.discs).extend(cut.map(|(a, b)| (layout.mark(a, b), layout.mark_radius())));
+        let place = |(a, b)| {
+            let (text, link) = (self.link_fault(a, b)?, layout.link(a, b));
+            let (size, direction) = (
+                Size::new(sans_width(text, MIN_FONT), 14.0),
+                link.start.direction_to(link.end),
+            );
+            let areas = FAULT_LABEL_OFFSETS.into_iter().flat_map(|offset| {
+                FAULT_LABEL_FRACTIONS.map(|fraction| {
+                    let at = link.point_at(fraction);
+                    Rect::centered(
+                        at.translated(direction.y * offset, -direction.x * offset),
+                        size,
+                    )
+                })
+            });
+            Some(((a, b), text, placer.place(areas)?))
         };
-        let is_lossy = links().any(|link| link.loss_ppm > 0);
-        let is_slow = links().any(|link| link.delay != Delay::default());
-        let label = is_lossy
-            .then_some(self.words.lossy)
-            .or(is_slow.then_some(self.words.slow))?;
-        let (link, size) = (
-            message_path_between(self.layout, a, b),
-            Size::new(sans_width(label, 13.0), 14.0),
-        );
-        let mut texts = self.text_areas(&[]);
-        let font = self.layout.font_size;
-        texts.extend((0..self.layout.members.len()).filter_map(|member| {
-            let (_, text, at) = self.dropped_entry_label(member)?;
-            Some(Rect::centered(
-                at,
-                Size::new(mono_width(&text, font), font * 1.3),
-            ))
-        }));
-        let body = Size::new(self.layout.radius * 2.0, self.layout.radius * 2.0);
-        let members = self.layout.members.iter();
-        let obstacles: Vec<Rect> = members
-            .map(|at| Rect::centered(*at, body))
-            .chain(texts.clone())
-            .collect();
-        // If the link is too short for the label, the label moves sideways until it clears both members.
-        let direction = link.start.direction_to(link.end);
-        let beside = |offset: f64| {
-            let shift =
-                |point: Point| point.translated(direction.y * offset, -direction.x * offset);
-            let parallel = Segment {
-                start: shift(link.start),
-                end: shift(link.end),
-            };
-            parallel.longest_clear_part(size, &obstacles)
-        };
-        let clear = FAULT_LABEL_OFFSETS
-            .into_iter()
-            .find_map(beside)
-            .or_else(|| link.longest_clear_part(size, &texts))
-            .unwrap_or(link);
-        Some((label, Rect::centered(clear.point_at(0.5), size)))
-    }
-
-    /// Returns a place for a label that no member covers. A larger cluster's other labels leave only one choice.
-    fn place_beside_cut_mark(&self, mark: Point, label: &str) -> Option<Point> {
-        let (layout, gap) = (self.layout, self.layout.font_size * 0.75 + 9.0);
-        let half_width = sans_width(label, 12.0) / 2.0;
-        let is_clear = |at: &Point| {
-            layout.members.iter().all(|member| {
-                let (across, down) = (
-                    (member.x - at.x).abs() - half_width,
-                    (member.y - at.y).abs() - 8.0,
-                );
-                // The playground has up to two labels below a member.
-                let is_on_label = self.is_playground
-                    && at.y > member.y
-                    && across < layout.font_size * 2.5
-                    && down < layout.ring_radius() + layout.font_size * 4.0;
-                across.max(down) > layout.ring_radius() && !is_on_label
-            })
-        };
-        let offsets = [
-            (0.0, gap),
-            (0.0, -gap),
-            (-gap - half_width, 0.0),
-            (gap + half_width, 0.0),
-        ];
-        let choices = offsets.into_iter().take(if layout.members.len() > 3 {
-            1
-        } else {
-            offsets.len()
-        });
-        choices.map(|(x, y)| mark.translated(x, y)).find(is_clear)
+        linked_pairs(self.cluster, layout)
+            .filter_map(place)
+            .collect()
     }
 
     fn has_move_for(&self, members: &[usize]) -> bool {
@@ -272,37 +185,30 @@ impl ClusterRenderer<'_> {
             .is_some_and(|moves| moves.iter().any(|offered| offered.members() == members))
     }
 
-    pub(super) fn render_link(&self, a: usize, b: usize) -> Html {
+    pub(super) fn render_links(&self) -> Html {
+        let labels = self.link_fault_labels().into_iter();
+        let labels = labels
+            .map(|(_, text, area)| svg::text("learn-fault middle", area.center(), MIN_FONT, text));
+        let pairs = linked_pairs(self.cluster, self.layout);
+        html! { <><g>{ for pairs.map(|(a, b)| self.render_link(a, b)) }</g><g aria-hidden="true">{ for labels }</g></> }
+    }
+
+    fn render_link(&self, a: usize, b: usize) -> Html {
         let (cluster, is_cut) = (self.cluster, is_cut_between(self.cluster, a, b));
-        let (from, to) = (self.layout.members[a], self.layout.members[b]);
-        let middle = from.lerp(to, 0.5);
+        let mark = self.layout.mark(a, b);
         let mut parts = vec![
             render_wire(cluster, self.layout, (a, b)),
-            svg::circle("learn-link-target", middle, 13.0),
+            svg::circle("learn-link-target", mark, LINK_TARGET_RADIUS),
         ];
         if is_cut {
-            parts.push(render_cut_mark(middle, self.layout.font_size * 0.75));
+            parts.push(render_cut_mark(mark, self.layout.mark_radius()));
         } else if self.has_move_for(&[a, b]) {
-            parts.push(render_scissors(middle));
-        }
-        let fault = self.link_fault_label(a, b).filter(|_| !is_cut);
-        if let Some((fault, area)) = fault {
-            let middle = Point::new(area.x + area.w / 2.0, area.y + area.h / 2.0);
-            parts.push(svg::text("learn-fault middle", middle, 12.0, fault));
+            parts.push(render_scissors(mark));
         }
         let mut label = (self.words.link)(cluster.member_name(a), cluster.member_name(b), is_cut);
-        label.extend(fault.map(|(fault, _)| format!(", {fault}")));
-        if let Some((_, count)) = self
-            .stalled
-            .iter()
-            .find(|link| link.0 == (a.min(b), a.max(b)))
-        {
-            let text = (self.words.stalled)(*count);
-            label += &format!(", {text}");
-            parts.extend(
-                self.place_beside_cut_mark(middle, &text)
-                    .map(|at| svg::text("wall-note middle", at, 12.0, text)),
-            );
+        label.extend(self.link_fault(a, b).map(|fault| format!(", {fault}")));
+        if let Some((_, count)) = self.stalled.iter().find(|link| link.0 == (a, b)) {
+            parts.push(html! { <title>{ (self.words.stalled)(*count) }</title> });
         }
         self.render_menu_button(
             classes!("learn-link"),
@@ -314,7 +220,7 @@ impl ClusterRenderer<'_> {
 
     pub(super) fn render_member(&self, index: usize, member: &Member) -> Html {
         let (layout, strings) = (self.layout, self.words);
-        let (at, radius) = (layout.members[index], layout.radius);
+        let at = layout.members[index];
         let mut others = (0..self.cluster.members.len())
             .filter(|other| *other != index)
             .peekable();
@@ -325,7 +231,7 @@ impl ClusterRenderer<'_> {
             (Power::Frozen, _) => ("down", strings.labels.frozen),
             (_, Role::Leader) => ("leader", strings.labels.leader),
             (_, Role::Candidate) => ("candidate", strings.labels.candidate),
-            (_, Role::PreCandidate) => ("follower", strings.labels.pre_vote),
+            (_, Role::PreCandidate) => ("follower", strings.leaderless),
             _ if member.learner => ("follower", strings.labels.learner),
             _ => ("follower", strings.labels.follower),
         };
@@ -333,16 +239,32 @@ impl ClusterRenderer<'_> {
         let is_puzzle = self.moves().is_some();
         let transform = format!("translate({})", at.to_svg_coords());
         let mut parts = Vec::from_iter(
-            is_isolated.then(|| svg::circle("learn-wall", at, (radius + 13.0).min(at.y - 1.0))),
+            is_isolated.then(|| svg::circle("learn-wall", at, layout.ring_radius())),
         );
-        parts.extend(render_member_body(layout, at, class, &member.name, role));
-        if self.is_playground && self.shows_terms() {
-            parts.push(render_term(
-                layout,
-                at,
-                &(self.pane.words.log().term)(member.term.0),
+        // Without captions, the revision takes the place of a role that the shape shows anyway.
+        let shows_revision = layout.captions.is_empty()
+            && matches!(class, "leader" | "follower")
+            && self.pane.host.read(session::Session::task).is_none();
+        let mut details = vec![match shows_revision {
+            true if self.is_behind(index) => {
+                ("learn-role behind middle", self.revision_text(index))
+            }
+            true => ("learn-role middle", self.revision_text(index)),
+            false => ("learn-role middle", role.to_owned()),
+        }];
+        if self.shows_terms() && self.has_term_inside() {
+            details.push((
+                "learn-term middle",
+                (self.pane.words.log().term)(member.term.0),
             ));
         }
+        parts.extend(render_member_body(
+            layout,
+            at,
+            class,
+            &member.name,
+            &details,
+        ));
         if class == "follower" && !is_puzzle && !is_isolated && is_timer_drawn(member) {
             let waited = f64::from(member.election_elapsed) / f64::from(member.election_timeout);
             parts.push(html! {
@@ -353,113 +275,17 @@ impl ClusterRenderer<'_> {
         if self.has_move_for(&[index]) {
             parts.push(render_menu_mark(layout, at));
         }
-        if let Some(area) = self.slow_disk_label_area(index) {
-            parts.push(svg::text(
-                "learn-fault",
-                Point::new(area.x, area.y + area.h / 2.0),
-                12.0,
-                strings.slow_disk,
-            ));
-        }
+        let resting = Member {
+            syncing: false,
+            ..member.clone()
+        };
+        let badges = render_machine_badges(&resting, layout.ring_radius() * 0.72, self.pane.words);
+        parts.push(html! { <g {transform}>{ badges }</g> });
         self.render_menu_button(
             classes!("learn-member", class),
             None,
             Overlay::Member(index),
             parts,
         )
-    }
-
-    pub(super) fn slow_disk_label_area(&self, member: usize) -> Option<Rect> {
-        let (radius, width) = (self.layout.radius, sans_width(self.words.slow_disk, 12.5));
-        let at = self.layout.members[member].translated(radius * 0.8, -radius * 0.85);
-        let left = at.x.min(self.layout.size.w - width);
-        (self.cluster.members[member].disk.slow != Delay::default())
-            .then(|| centered_rect(left, left + width, at.y, 14.0))
-    }
-
-    pub(super) fn is_committed(&self, member: usize, entry: &LogEntry) -> bool {
-        let is_down = self.cluster.members[member].power == Power::Down;
-        entry.is_drawn_committed(is_down, &self.logs)
-    }
-
-    /// Returns the latest write in the member's log. Returns `None` if that write is already
-    /// committed, is not a put, and was simply applied.
-    pub(super) fn last_write_to_display(&self, member: usize) -> Option<&LogEntry> {
-        let log = self.logs.iter().find(|log| log.member == member)?;
-        let is_worth_showing = |entry: &&LogEntry| {
-            let is_put = matches!(entry.action, EntryAction::Put { .. });
-            !self.is_committed(member, entry) || is_put || self.entry_outcome(entry).is_some()
-        };
-        let last = log.entries.iter().rfind(|entry| is_write(entry));
-        last.filter(is_worth_showing)
-    }
-
-    /// The playground leaves the branch of a transaction to its console.
-    pub(super) fn entry_outcome(&self, entry: &LogEntry) -> Option<RequestOutcome> {
-        let outcome = self.pane.host.read(|session| session.entry_outcome(entry));
-        outcome.filter(|outcome| {
-            !(self.is_playground && matches!(outcome, RequestOutcome::Branch { .. }))
-        })
-    }
-
-    /// Renders the label under a member: its latest write or, in a challenge, its condition. The playground has `reads`.
-    pub(super) fn render_member_label(&self, member: usize) -> Option<Drawing> {
-        if let Some(task) = self.pane.host.read(session::Session::task) {
-            return self.render_condition(task.kind, member);
-        }
-        if self.is_playground {
-            return self.render_read(member);
-        }
-        let entry = self.last_write_to_display(member)?;
-        let (label, at) = (
-            self.entry_label_and_tint(entry),
-            self.layout.label_center(member),
-        );
-        Some(self.render_boxed_label(label, at, self.is_committed(member, entry)))
-    }
-
-    /// Returns the last entry that a member dropped, its text and its center, if there is room to show it.
-    fn dropped_entry_label(&self, member: usize) -> Option<(DroppedEntry, String, Point)> {
-        let (layout, is_lesson) = (self.layout, self.staging.is_some());
-        let entry = last_dropped_entry(self.pane, member, is_lesson)?;
-        let parsed = ParsedCommand::new(&entry.asked);
-        let command = parsed.short_name();
-        if self.is_playground {
-            let text = elide_middle(command, overview::label_columns(layout));
-            let at = overview::label_center(layout, member, 1, &text)?;
-            return Some((entry, text, at));
-        }
-        let text = if is_lesson {
-            command.to_owned()
-        } else {
-            elide_middle(command, 16)
-        };
-        let at = layout.log_row_center(member);
-        (at.y + layout.font_size / 2.0 <= layout.size.h).then_some((entry, text, at))
-    }
-
-    /// Renders the area under a member: its latest write, and the last entry that it dropped.
-    pub(super) fn render_member_log(&self, index: usize, member: &Member) -> Html {
-        let font = self.layout.font_size;
-        let mut parts = Vec::from_iter(self.render_member_label(index).map(|(label, _)| label));
-        // In a lesson, the log's own picture has the test IDs.
-        let test_id = |kind: &str, entry: Index| {
-            self.staging
-                .is_none()
-                .then(|| format!("{kind}-{}-{}", member.name, entry.0))
-        };
-        if let Some(pending) = self.render_uncommitted_write(index) {
-            parts.push(pending);
-        } else if let Some((entry, command, row)) = self.dropped_entry_label(index) {
-            parts.push(html! {
-                <g data-testid={test_id("dropped", entry.index)}>
-                    <title>{ (self.words.dropped)(&entry.asked) }</title>{ svg::text("learn-dropped middle", row, font, command) }
-                </g>
-            });
-        }
-        let entry = self
-            .last_write_to_display(index)
-            .and_then(|entry| test_id("entry", entry.index));
-        html! { <g class="learn-below" data-testid={entry}>{ for parts }</g> }
     }
 }

@@ -1,27 +1,20 @@
-//! Chooses the clients and messages that the Learn view shows, and labels them in plain words.
+//! Chooses the messages that the cluster picture shows, and labels them in plain words.
 
 use yew::prelude::*;
 
-use super::{CROWDED_WIDTH, ClusterRenderer};
+use super::{ClusterRenderer, captions::LABEL_PADDING};
 use crate::diagram::{
-    client::{client_size, render_client_body},
     flight::{FlightPath, Timing},
     link_faults::is_cut_between,
 };
-use crate::i18n::ClusterStrings as _;
-use session::{
-    FIRST_SHELL,
-    view::{ClientContent, EntryAction, LogEntry, Message, MessageKind, Power},
-};
+use session::view::{ClientContent, EntryAction, LogEntry, Message, MessageKind, Power};
 use ui_base::{
-    command::UiCommand,
     drawing::{
         formatting,
         geometry::{
             Point, Rect, Size,
             links::{Segment, message_path_between},
-            members::{COMPACT_WIDTH, Detail},
-            overview, text,
+            text,
         },
         svg::{self, centered_rect},
     },
@@ -33,7 +26,10 @@ const ORIGIN: Point = Point::new(0.0, 0.0);
 /// The number of heartbeats that one moving dot represents. Ten heartbeats a second are too many to
 /// follow.
 const HEARTBEATS_PER_DOT: u64 = 10;
+/// The number of characters that a message's label may have, if the members' labels have fewer.
 const MIN_LABEL_COLUMNS: usize = 7;
+/// The width of the members' area below which a vote request has a short label.
+const COMPACT_WIDTH: f64 = 400.0;
 
 /// An SVG shape that moves from one point to another as simulated time passes.
 pub(super) struct AnimatedMessage {
@@ -60,72 +56,45 @@ pub(super) fn is_write(entry: &LogEntry) -> bool {
 }
 
 impl ClusterRenderer<'_> {
-    /// Returns the number of characters that the playground has room for in a label. If its members have no
-    /// labels, messages still do.
-    fn label_columns(&self) -> Option<usize> {
-        let columns = overview::label_columns(self.layout).max(MIN_LABEL_COLUMNS);
-        self.is_playground.then_some(columns)
+    fn message_columns(&self) -> usize {
+        self.label_columns().max(MIN_LABEL_COLUMNS)
     }
 
-    /// Returns the label of a put, and whether it has the whole key.
-    pub(super) fn label_for_put(&self, key: &[u8], value: &[u8]) -> (String, bool) {
-        if let Some(columns) = self.label_columns() {
-            let value = formatting::elide_value(value, columns);
-            let label = format!("{} = {value}", formatting::escape_key(key));
-            let fits = text::elide_middle(&label, columns) == label;
-            return (if fits { label } else { value }, fits);
-        }
-        let (members, width) = (self.layout.members.len(), self.layout.size.w);
-
-        // A few letters each of the key and the value would identify neither.
-        if members > 3 && width < CROWDED_WIDTH {
-            let value =
-                formatting::elide_value(value, if self.layout.is_phone_sized() { 8 } else { 13 });
-            return (value, false);
-        }
-        let max_chars = if members <= 3 && width > 600.0 { 15 } else { 9 };
-        let value = formatting::elide_value(value, max_chars - 1);
-        let short_key = formatting::shorten_key(key, max_chars);
-        let label = format!("{short_key} = {value}");
-        // Two labels must fit side by side.
-        let fits =
-            text::mono_width(&label, self.layout.font_size) + 16.0 <= self.layout.size.w / 2.0;
-        if fits && !self.layout.is_phone_sized() {
-            (label, short_key == formatting::escape_key(key))
-        } else {
-            (value, false)
+    /// Returns the label of a put. It leaves out the key unless both fit, because a few letters of each
+    /// would identify neither.
+    pub(super) fn label_for_put(&self, key: &[u8], value: &[u8], columns: usize) -> String {
+        let value = formatting::elide_value(value, columns);
+        let whole = format!("{} = {value}", formatting::escape_key(key));
+        match text::elide_middle(&whole, columns) == whole {
+            true => whole,
+            false if value.is_empty() => "\"\"".to_owned(),
+            false => value,
         }
     }
 
     /// Returns the label of a log entry and the CSS class that colors it.
-    pub(super) fn entry_label_and_tint(&self, entry: &LogEntry) -> (String, &'static str) {
-        let plain = if let EntryAction::Put { key, value } = &entry.action {
-            let (label, has_key) = self.label_for_put(key, value);
-            // The store picture has the rest of a write that does not fit.
-            // In the playground, a value without its key would look like the member's address or name.
-            let lacks_key = self.is_playground && !has_key;
-            let revision = entry
-                .revision
-                .filter(|_| self.staging.is_none() && (lacks_key || label.contains('…')));
-            (
-                revision.map_or(label, |revision| format!("rev {revision}")),
+    pub(super) fn entry_label_and_tint(
+        &self,
+        entry: &LogEntry,
+        columns: usize,
+    ) -> (String, &'static str) {
+        let label = match &entry.action {
+            EntryAction::Put { key, value } => (
+                self.label_for_put(key, value, columns),
                 labels::tint_class(key),
-            )
-        } else {
-            let (verb, object) = labels::describe_entry(&entry.action, &self.pane.words.labels);
-            (
-                text::elide_middle(
-                    format!("{verb} {object}").trim_end(),
-                    self.label_columns().unwrap_or(16),
-                ),
-                "tint-none",
-            )
+            ),
+            action => {
+                let (verb, object) = labels::describe_entry(action, &self.pane.words.labels);
+                (
+                    text::elide_middle(format!("{verb} {object}").trim_end(), columns),
+                    "tint-none",
+                )
+            }
         };
-        labels::mark_outcome(plain, self.entry_outcome(entry).as_ref())
+        labels::mark_outcome(label, self.entry_outcome(entry).as_ref())
     }
 
-    /// Renders a boxed label, with a dashed outline until the entry is committed. The box is
-    /// shifted to stay inside the diagram.
+    /// Renders a boxed label, with a dashed outline until the entry is committed.
     pub(super) fn render_boxed_label(
         &self,
         (label, tint): (String, &'static str),
@@ -133,21 +102,15 @@ impl ClusterRenderer<'_> {
         is_committed: bool,
     ) -> Drawing {
         let font = self.layout.font_size;
-        let half = text::mono_width(&label, font) / 2.0 + 6.0;
-        let x = if at == ORIGIN {
-            0.0
-        } else {
-            at.x.min(self.layout.size.w - half - 2.0).max(half + 2.0)
+        let size = Size::new(text::mono_width(&label, font) + LABEL_PADDING, font + 6.0);
+        let class = match is_committed {
+            true => "learn-entry",
+            false => "learn-entry uncommitted",
         };
-        let class = if is_committed {
-            "learn-entry"
-        } else {
-            "learn-entry uncommitted"
-        };
-        let label = svg::text("learn-entry-text middle", Point::new(x, at.y), font, label);
-        let area = centered_rect(x - half, x + half, at.y, font + 9.0);
+        let area = Rect::centered(at, size);
+        let label = svg::text("learn-entry-text middle", at, font, label);
         (
-            svg::group(tint, vec![svg::rect(class, area, 6.0), label]),
+            svg::group(tint, vec![svg::rect(class, area, 5.0), label]),
             Some(area),
         )
     }
@@ -163,23 +126,20 @@ impl ClusterRenderer<'_> {
         )
     }
 
-    /// Returns the areas of the texts that a message must not cover.
-    pub(super) fn text_areas(&self, client_positions: &[Point]) -> Vec<Rect> {
-        let (font, mut areas) = (self.layout.font_size, Vec::new());
-        for (index, at) in self.layout.members.iter().enumerate() {
-            areas.push(Rect::centered(*at, Size::new(font * 4.6, font * 2.4)));
-            areas.extend(self.slow_disk_label_area(index));
-            areas.extend(self.render_member_label(index).and_then(|(_, area)| area));
-        }
-        for (label, at) in self.client_labels.iter().zip(client_positions) {
-            let size = client_size(self.layout, &label.text);
-            let text = Size::new(size.w - 8.0, font + 4.0);
-            areas.push(Rect::centered(
-                *at,
-                if self.is_playground { size } else { text },
-            ));
-        }
-        areas
+    /// Returns the areas that a message must not cover.
+    fn text_areas(&self) -> Vec<Rect> {
+        let (layout, side) = (self.layout, self.layout.radius * 1.6);
+        let members = layout.members.iter();
+        let rows = Rect::new(ORIGIN, Size::new(layout.column, layout.size.h));
+        (members.map(|at| Rect::centered(*at, Size::new(side, side))))
+            .chain(layout.captions.iter().map(|caption| caption.bounds))
+            .chain(
+                self.link_fault_labels()
+                    .into_iter()
+                    .map(|(_, _, area)| area),
+            )
+            .chain([rows])
+            .collect()
     }
 
     fn render_peer_message(&self, message: &Message) -> Option<Drawing> {
@@ -190,14 +150,11 @@ impl ClusterRenderer<'_> {
         Some(match (message.kind, write) {
             _ if message.lost.is_some() => return None,
             (MessageKind::Append, Some(entry)) => self.render_boxed_label(
-                self.entry_label_and_tint(entry),
+                self.entry_label_and_tint(entry, self.message_columns()),
                 ORIGIN,
                 entry.is_committed,
             ),
-            (MessageKind::Vote, _)
-                if (self.staging.is_some() || self.is_playground)
-                    && self.layout.size.w < COMPACT_WIDTH =>
-            {
+            (MessageKind::Vote, _) if self.layout.size.w - self.layout.column < COMPACT_WIDTH => {
                 self.render_rounded_label("learn-vote", self.words.short_vote_request)
             }
             (MessageKind::Vote, _) => {
@@ -242,55 +199,13 @@ impl ClusterRenderer<'_> {
         members.iter().enumerate().filter_map(flight).collect()
     }
 
-    pub(super) fn render_client(&self, index: usize, at: Point) -> Html {
-        let (actor, label) = (&self.actors[index], &self.client_labels[index]);
-        let font = self.layout.font_size;
-        let is_protocol = self.layout.detail == Detail::Protocol;
-        let has_crashed =
-            actor.is_interrupted && self.staging.is_some() && actor.shell != FIRST_SHELL;
-        let is_cut_off = actor
-            .member
-            .is_some_and(|member| self.cluster.members[member].power != Power::Up);
-        let class = match actor.is_busy {
-            _ if has_crashed => "learn-client down",
-            _ if label.is_stalled => "learn-client down silent",
-            _ if is_cut_off => "learn-client silent",
-            true => "learn-client busy",
-            false => "learn-client",
-        };
-        let member = actor.member.filter(|_| !has_crashed);
-        let mut parts = render_client_body(self.layout, at, label.text.clone(), member);
-        let note = match has_crashed {
-            true => Some(self.words.crashed),
-            // The console reports the timeout.
-            false if self.is_playground || is_protocol => None,
-            // Among many clients, the note would run into another one.
-            false => (actor.has_timed_out && (self.staging.is_some() || self.actors.len() <= 2))
-                .then_some(self.words.timed_out),
-        };
-        let below = Point::new(at.x.max(font * 3.0), at.y + font * 1.9);
-        parts.extend(note.map(|note| svg::text("learn-trouble middle", below, font, note)));
-        if let Some(run) = label.run.filter(|_| self.is_playground || is_protocol) {
-            return self.render_job_button((class, label), run, parts);
-        }
-        // A click shows the client's shell. Keyboard users have its chip in the console.
-        let shell = Some(actor.shell.clone()).filter(|shell| is_protocol && !shell.is_empty());
-        let name = member.filter(|_| is_protocol).map(|member| {
-            (self.pane.words.stage().client)(
-                &label.text.replace('\n', " "),
-                self.cluster.member_name(member),
-            )
-        });
-        html! {
-            <g {class} data-client={label.color} role={name.as_ref().map(|_| "img")} aria-hidden={name.is_none().then_some("true")} aria-label={name}
-                onclick={shell.map(|shell| self.pane.host.on_click(UiCommand::ShowShell(Some(shell))))}>{ for parts }</g>
-        }
-    }
-
     fn render_client_message(&self, content: &ClientContent) -> Drawing {
         match content {
             ClientContent::Put { key, value } => self.render_boxed_label(
-                (self.label_for_put(key, value).0, labels::tint_class(key)),
+                (
+                    self.label_for_put(key, value, self.message_columns()),
+                    labels::tint_class(key),
+                ),
                 ORIGIN,
                 false,
             ),
@@ -326,7 +241,6 @@ impl ClusterRenderer<'_> {
     /// the time it was sent.
     pub(super) fn messages_in_flight(
         &self,
-        client_positions: &[Point],
         send_time_of: &mut dyn FnMut(Micros) -> Micros,
     ) -> Vec<AnimatedMessage> {
         let frame = self.pane.host.animation_frame();
@@ -339,12 +253,7 @@ impl ClusterRenderer<'_> {
                 self.heartbeat_dots()
             };
         }
-        let (mut obstacles, mut flights) = (self.text_areas(client_positions), Vec::new());
-        obstacles.extend(
-            self.layout
-                .pairs()
-                .filter_map(|(a, b)| Some(self.link_fault_label(a, b)?.1)),
-        );
+        let (obstacles, mut flights) = (self.text_areas(), Vec::new());
         let mut labels: Vec<Rect> = Vec::new();
         // A label travels only where it covers no text. If there is no such place, it becomes a dot.
         let mut add = |mut path: FlightPath, (mut drawing, area): Drawing, test_id| {
@@ -391,19 +300,18 @@ impl ClusterRenderer<'_> {
                 );
             }
         }
-        for (actor, at) in self.actors.iter().zip(client_positions) {
-            let Some(member) = actor
-                .member
-                .and_then(|member| self.layout.members.get(member))
-            else {
+        for (row, client) in self.clients.iter().enumerate() {
+            let (Some(anchor), Some(member)) = (self.list.anchor(row), client.member) else {
                 continue;
             };
-            let near = member.lerp(*at, self.layout.radius / member.distance(*at).max(1.0));
-            for message in &actor.messages {
+            let at = self.wire(row).map_or(anchor, |wire| wire.straight.start);
+            let member = self.layout.members[member];
+            let near = member.lerp(at, self.layout.radius / member.distance(at).max(1.0));
+            for message in &client.messages {
                 let (start, end) = if message.content.is_request() {
-                    (*at, near)
+                    (at, near)
                 } else {
-                    (near, *at)
+                    (near, at)
                 };
                 let path = FlightPath {
                     segment: Segment { start, end },

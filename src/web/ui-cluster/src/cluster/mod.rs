@@ -1,27 +1,25 @@
 //! The cluster picture: the members, their links and the clients, made of the parts in `diagram`. It
 //! adds either writes, votes and a status line, or the layer in `stage` with every message and timer.
 
+mod captions;
+mod client_list;
+mod client_rows;
 mod clients;
 mod commit_animation;
 mod condition;
 mod fault_buttons;
 mod members;
 mod messages;
-mod reads;
 pub mod status_line;
 mod updates;
-
-use std::rc::Rc;
 
 use yew::prelude::*;
 
 use crate::{
     cluster::commit_animation::use_commit_animation,
     diagram::{
-        client::client_size,
         controls::{render_open_menu, use_overlay},
         flight::animate_messages,
-        link::linked_pairs,
         messages_switch::render_messages_switch,
         overlay::{MenuContext, Overlay, StageAction},
         short_menu::render_move_menu,
@@ -29,31 +27,26 @@ use crate::{
     i18n::{ClusterStrings as _, picture::Picture as Words},
     stage::{self, header::render_stage_header, layer::render_layer, legend::render_legend},
 };
+use client_list::ClientList;
 use lesson::{Text, puzzle::Move};
 use messages::AnimatedMessage;
 use session::{
     FIRST_SHELL,
-    view::{ClientActor, Cluster, LogTail},
+    view::{Cluster, LogTail},
 };
-use ui_base::drawing::{
-    geometry::{
-        Point, Rect, Size,
-        client_slots::{Client, box_size},
-        clients::place_clients,
-        members::{Detail, Layout, canvas_sizes},
-        overview::Overview,
-        svg_number,
+use ui_base::{
+    drawing::{
+        geometry::{Size, members::Layout, svg_number},
+        measure::use_picture_size,
+        spotlight::{Spotlight, use_spotlight},
     },
-    measure::use_picture_size,
-    spotlight::{Spotlight, use_spotlight},
+    platform::browser,
 };
 use ui_host::{PanelProps, host::motion::use_animation};
 use units::Micros;
 
 /// The size assumed for the diagram until its element has been measured.
-const DEFAULT_SIZE: Size = Size::new(860.0, 400.0);
-/// The width below which a diagram with more than three members shows less.
-const CROWDED_WIDTH: f64 = 500.0;
+pub const DEFAULT_SIZE: Size = Size::new(860.0, 260.0);
 /// The number of entries read from the end of each member's log.
 const LOG_TAIL_LEN: u64 = 10;
 
@@ -95,9 +88,10 @@ struct ClusterRenderer<'a> {
     words: &'static Words,
     staging: Option<&'a LessonOptions>,
     cluster: &'a Cluster,
-    actors: Vec<ClientActor>,
-    /// The label of each actor.
-    client_labels: Vec<clients::ClientLabel>,
+    clients: Vec<clients::Client>,
+    list: ClientList,
+    /// Whether the clients' rows can be selected, and have buttons.
+    has_buttons: bool,
     is_playground: bool,
     logs: Vec<LogTail>,
     /// See [`session::Session::stalled_links`].
@@ -125,15 +119,15 @@ pub struct Props {
 #[hook]
 fn use_messages_in_flight(
     renderer: &ClusterRenderer<'_>,
-    client_positions: &[Point],
+    shows_protocol: bool,
 ) -> Vec<AnimatedMessage> {
     let first_seen = use_mut_ref(Vec::<(Micros, Micros)>::new);
-    if renderer.layout.detail == Detail::Protocol {
+    if shows_protocol {
         return Vec::new();
     }
     let (mut first_seen, now) = (first_seen.borrow_mut(), renderer.pane.host.now());
     first_seen.retain(|(sent, arrives)| (*sent..=*arrives).contains(&now));
-    renderer.messages_in_flight(client_positions, &mut |arrives| {
+    renderer.messages_in_flight(&mut |arrives| {
         let known = first_seen
             .iter()
             .find(|(_, other)| *other == arrives)
@@ -143,106 +137,38 @@ fn use_messages_in_flight(
     })
 }
 
-/// Returns the `data-width` of the playground's footer, whose sentence gives way to its buttons.
-fn foot_width(width: f64) -> &'static str {
-    match width {
-        ..430.0 => "narrow",
-        ..600.0 => "medium",
-        _ => "wide",
-    }
-}
-
-/// Places the members and the clients. The playground's arrangement is a search, so it is memoized.
-#[hook]
-fn use_arrangement(
-    props: &Props,
-    size: Size,
-    clients: &[(ClientActor, clients::ClientLabel)],
-) -> Overview {
-    let count = props.pane.host.cluster().members.len();
-    let has_dropped_entry = || {
-        (0..count).any(|member| members::last_dropped_entry(&props.pane, member, false).is_some())
-    };
-    let has_second_row = match props.staging {
-        Some(_) => size.h > 300.0 || (size.h > 200.0 && has_dropped_entry()),
-        None => {
-            !props.shows_protocol
-                && (has_dropped_entry()
-                    || props.is_playground && reads::has_stuck_write(&props.pane))
-        }
-    };
-    let request = props.is_playground.then(|| {
-        let boxes = clients.iter().map(|(actor, label)| Client {
-            member: actor.member,
-            size: box_size(&label.text),
-        });
-        (
-            count,
-            size,
-            1 + usize::from(has_second_row),
-            Vec::from_iter(boxes),
-        )
-    });
-    let overview = use_memo(request, |request| {
-        let (count, size, lines, boxes) = request.as_ref()?;
-        Some(Overview::new(*count, *size, *lines, boxes))
-    });
-    (*overview).clone().unwrap_or_else(|| {
-        let detail = match has_second_row {
-            _ if props.shows_protocol => Detail::Protocol,
-            true => Detail::Logs,
-            false => Detail::Writes,
-        };
-        let layout = Layout::new(count, size, detail);
-        let widths = clients
-            .iter()
-            .map(|(actor, label)| (actor.member, client_size(&layout, &label.text).w));
-        let clients = place_clients(&layout, &Vec::from_iter(widths));
-        Overview { layout, clients }
-    })
-}
+/// The width below which the playground's footer gives its sentence a row of its own.
+const ONE_ROW_FOOTER_WIDTH: f64 = 560.0;
 
 #[component]
 pub fn ClusterPicture(props: &Props) -> Html {
     let pane = &updates::use_picture_updates(props);
     let (section, body) = (use_node_ref(), use_node_ref());
     let refs = (use_node_ref(), use_node_ref());
-    let (panel_size, _) = use_picture_size(
-        &body,
-        if props.shows_protocol {
-            stage::DEFAULT_SIZE
-        } else {
-            DEFAULT_SIZE
-        },
-    );
+    let (measured, scale) = use_picture_size(&body, DEFAULT_SIZE);
     let spotlight = use_spotlight();
-    let (open, on_act) = use_overlay(&pane.host, props.shows_protocol || props.is_playground);
+    let has_buttons = props.shows_protocol || props.is_playground;
+    let (open, on_act) = use_overlay(&pane.host, has_buttons);
     let cluster = pane.host.cluster();
-    let canvases = canvas_sizes(cluster.members.len());
-    let measured = match props.shows_protocol {
-        true => canvases.for_panel(panel_size),
-        false => panel_size,
-    };
-    let clients = match props.is_playground {
-        true => clients::choose_playground_clients(pane, measured.w < CROWDED_WIDTH),
-        false => clients::choose_clients(pane, props.staging.as_ref(), props.shows_protocol),
-    };
-    let Overview {
-        layout,
-        clients: places,
-    } = use_arrangement(props, measured, &clients);
-    let layout = Rc::new(layout);
-    let placed = clients.into_iter().zip(places);
-    let ((actors, client_labels), client_positions): (_, Vec<Point>) = placed
-        .filter_map(|(client, at)| Some((client, at?)))
-        .unzip();
+    let ended = client_rows::use_ended_jobs(&pane.host, has_buttons);
+    let clients = clients::choose_clients(pane, props.staging.as_ref(), &ended);
+    let is_touch = *use_memo((), |()| browser::matches_media("(pointer: coarse)"));
+    let scrolled = use_state_eq(|| 0.0);
+    let list = ClientList::new(measured, has_buttons, is_touch, clients.len())
+        .scrolled_by(*scrolled, clients.len());
+    let list_node = client_list::use_list_style(list, scale);
+    let layout = use_memo(
+        (cluster.members.len(), measured, list.right),
+        |(count, size, column)| Layout::new(*count, *size, *column),
+    );
     let picture = ClusterRenderer {
         pane,
         words: pane.words.picture(),
         staging: props.staging.as_ref(),
         cluster: &cluster,
-        actors,
-        client_labels,
+        clients,
+        list,
+        has_buttons,
         is_playground: props.is_playground,
         stalled: pane.host.read(session::Session::stalled_links),
         logs: pane.host.read(|session| {
@@ -256,7 +182,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
         on_act: on_act.clone(),
         spotlight,
     };
-    let flights = use_messages_in_flight(&picture, &client_positions);
+    let flights = use_messages_in_flight(&picture, props.shows_protocol);
     let protocol_layout = props.shows_protocol.then_some(&layout);
     let protocol = stage::use_protocol_layer(pane, protocol_layout, &refs, open, &on_act);
     {
@@ -280,10 +206,11 @@ pub fn ClusterPicture(props: &Props) -> Html {
         },
     );
     let view_box = format!("0 0 {} {}", svg_number(measured.w), svg_number(measured.h));
-    let placed = client_positions.iter().enumerate();
-    let clients = html! {
-        <g aria-hidden={(!props.shows_protocol && !props.is_playground).then_some("true")}>{ for placed.map(|(index, at)| picture.render_client(index, *at)) }</g>
-    };
+    let rows = picture.render_client_rows(
+        list_node,
+        scale,
+        Callback::from(move |distance| scrolled.set(distance)),
+    );
     let menu = match (picture.moves(), open) {
         (Some(moves), Overlay::Member(member)) => {
             let context = MenuContext {
@@ -296,14 +223,17 @@ pub fn ClusterPicture(props: &Props) -> Html {
             render_move_menu(&context, &cluster, member, moves)
         }
         (_, Overlay::Nothing) => Html::default(),
-        _ => render_open_menu(pane, &cluster, layout.detail, &section, open, &on_act),
+        _ => render_open_menu(
+            pane,
+            &cluster,
+            props.shows_protocol,
+            &section,
+            open,
+            &on_act,
+        ),
     };
     if let Some((mut layer, pointer)) = protocol {
-        let labels = client_positions.iter().zip(&picture.client_labels);
-        layer.client_areas = labels
-            .map(|(at, label)| Rect::centered(*at, client_size(&layout, &label.text)))
-            .collect();
-        layer.clients = clients;
+        layer.clients = picture.render_wires();
         return html! {
             <section class="panel stage" data-density="compact" ref={section} aria-label={picture.words.cluster} data-testid="stage">
                 { render_stage_header(pane, &cluster, open) }
@@ -313,6 +243,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
                         onpointercancel={pointer.cancel} onkeydown={pointer.key}>
                         { render_layer(&layer) }
                     </svg>
+                    { rows }
                 </div>
                 if pane.host.is_startup_complete() { { render_legend(pane.words) } }
                 { menu }
@@ -326,7 +257,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
             .enumerate()
             .filter(|(_, member)| !member.is_removed_and_down())
     };
-    let pairs = linked_pairs(&cluster, &layout);
+    let caption = |(index, _)| Some(picture.render_caption(index, layout.captions.get(index)?));
     let flight = |flight: AnimatedMessage| html! { <g class="learn-message" data-testid={flight.test_id}>{ flight.drawing }</g> };
     let (logs, is_lesson) = (&picture.logs, props.staging.is_some());
     let (kind, counted, summary) = pane.host.read(|session| match props.is_playground {
@@ -341,17 +272,18 @@ pub fn ClusterPicture(props: &Props) -> Html {
         <section class="learn-cluster" ref={section.clone()} aria-label={picture.words.cluster} data-testid="stage">
             <div ref={body}>
                 <svg viewBox={view_box}>
-                    { clients }
-                    <g>{ for pairs.map(|(a, b)| picture.render_link(a, b)) }</g>
+                    { picture.render_wires() }
+                    { picture.render_links() }
                     <g>{ for members().map(|(index, member)| picture.render_member(index, member)) }</g>
                     <g aria-hidden="true">
                         <g ref={refs.1}>{ for flights.into_iter().map(flight) }</g>
-                        <g>{ for members().map(|(index, member)| picture.render_member_log(index, member)) }</g>
+                        <g>{ for members().filter_map(caption) }</g>
                     </g>
                 </svg>
+                { rows }
             </div>
             if props.is_playground {
-                <div class="cluster-foot" data-width={foot_width(measured.w)}>{ render_messages_switch(pane, false) }{ status }{ fault_buttons::render_fault_buttons(pane, &cluster) }</div>
+                <div class="cluster-foot" data-rows={if measured.w < ONE_ROW_FOOTER_WIDTH { "2" } else { "1" }}>{ render_messages_switch(pane, false) }{ status }{ fault_buttons::render_fault_buttons(pane, &cluster) }</div>
             } else { { status } }
             { landing }
             { menu }

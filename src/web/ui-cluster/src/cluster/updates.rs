@@ -6,7 +6,8 @@ use crate::stage::rendered_view::RenderedView;
 use session::{PaneData, model::Job, view::Power};
 use ui_host::{
     PanelProps,
-    host::{Host, Session},
+    active_shell::active_shell_name,
+    host::{Host, Session, use_host_value},
 };
 
 /// Changes whenever the picture would.
@@ -14,7 +15,7 @@ use ui_host::{
 enum Stamp {
     /// Any event may move a message.
     Detailed(Host),
-    Protocol(RenderedView),
+    Protocol(RenderedView, Vec<Job>),
     /// At full speed the playground draws no messages, so a heartbeat changes nothing.
     Coarse {
         logs: Host,
@@ -29,7 +30,7 @@ enum Stamp {
 impl Stamp {
     fn new(host: &Host, (is_playground, shows_protocol): (bool, bool)) -> Self {
         if shows_protocol {
-            return Self::Protocol(RenderedView::of(host));
+            return Self::Protocol(RenderedView::of(host), host.read(Session::jobs));
         }
         if !is_playground || !host.animation_frame().is_fast() {
             return Self::Detailed(host.handle_for(PaneData::Cluster));
@@ -60,6 +61,11 @@ impl Stamp {
 pub(super) fn use_picture_updates(props: &super::Props) -> PanelProps {
     let (pane, kind) = (&props.pane, (props.is_playground, props.shows_protocol));
     let stamp = use_state_eq(|| Stamp::new(&pane.host, kind)).setter();
+    // The rows of the shells
+    use_host_value(&pane.host, |host| {
+        let shells = host.read(Session::shells).len();
+        (shells, active_shell_name(host), host.has_single_prompt())
+    });
     let host = pane.host.clone();
     use_effect_with(kind, move |&kind| {
         let update = Callback::from(move |host| stamp.set(Stamp::new(&host, kind)));

@@ -4,7 +4,6 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{
-    client_menu::render_client_menu,
     link_menu::render_link_menu,
     machine_menu::machine_menu,
     message_menu::render_message_menu,
@@ -17,7 +16,6 @@ use crate::decisions::{render_recent_member_decisions, render_sender_and_receive
 use session::view::Cluster;
 use ui_base::{
     command::{LayoutCommand, UiCommand},
-    drawing::geometry::members::Detail,
     platform::browser,
 };
 use ui_host::{
@@ -53,7 +51,7 @@ pub fn use_overlay(host: &Host, is_playground: bool) -> (Overlay, Callback<Stage
 pub fn render_open_menu(
     pane: &PanelProps,
     view: &Cluster,
-    detail: Detail,
+    shows_protocol: bool,
     stage: &NodeRef,
     open: Overlay,
     on_action: &Callback<StageAction>,
@@ -68,8 +66,7 @@ pub fn render_open_menu(
     };
     let rendered = match open {
         Overlay::Nothing | Overlay::CutLine(..) => None,
-        Overlay::Client(run) => render_client_menu(&menu, pane, run),
-        _ if detail != Detail::Protocol => Some(render_fault_menu(&menu, view)),
+        _ if !shows_protocol => Some(render_fault_menu(&menu, view)),
         Overlay::Member(member_index) => {
             let member = view.members.get(member_index);
             let decisions = render_recent_member_decisions(pane, view, member_index);
@@ -102,17 +99,6 @@ fn perform_action(host: &Host, open: &UseStateSetter<Overlay>, action: StageActi
         }
         StageAction::OpenShell(member_index) => {
             open_shell(host, member_index);
-            (Overlay::Nothing, Vec::new())
-        }
-        StageAction::EndJob { run, is_crash } => {
-            let jobs = host.read(Session::jobs);
-            for job in jobs.iter().filter(|job| job.run == run) {
-                if is_crash {
-                    host.crash_job(job);
-                } else {
-                    host.stop_job(job);
-                }
-            }
             (Overlay::Nothing, Vec::new())
         }
         StageAction::Close => (Overlay::Nothing, Vec::new()),

@@ -9,10 +9,9 @@ use ui_base::{
     drawing::{
         geometry::{
             Point,
-            members::{Detail, Layout, ROLE_RADIUS},
+            members::{Layout, MIN_FONT},
             polygon_points, text,
         },
-        glossary::FieldTerm,
         svg,
     },
     labels,
@@ -56,58 +55,46 @@ fn render_shape(state: &str, at: Point, radius: f64) -> Html {
     }
 }
 
-/// Renders a member's shape with two lines of text. The caller's group must have the classes
-/// `learn-member` and `state`.
+/// Renders a member's shape with its name inside, and below that the `details`, each with its class. A
+/// detail that does not fit is left out. The caller's group must have the classes `learn-member` and `state`.
 pub fn render_member_body(
     layout: &Layout,
     at: Point,
     state: &str,
     name: &str,
-    subtitle: &str,
-) -> [Html; 3] {
-    let (width, font) = (2.0 * layout.radius, layout.font_size);
+    details: &[(&'static str, String)],
+) -> Vec<Html> {
+    let (font, pitch) = (layout.font_size, layout.font_size * 1.16);
+    let offset = |line: usize, details: usize| (line as f64 - details as f64 / 2.0) * pitch;
+    let fitting_size = |line: usize, text: &str| {
+        let size = layout.inner_width(offset(line, details.len())) / text::word_width(text, 1.0);
+        (size >= MIN_FONT).then_some(size.min(font))
+    };
+    let shown = (1..).zip(details);
+    let shown: Vec<_> = shown
+        .filter_map(|(line, (class, text))| Some((*class, fitting_size(line, text)?, text)))
+        .collect();
     // Even the smallest member has room for a default name, such as `infra1`.
-    let name = labels::shorten_name_to_fit(name, (width - 4.0).max(font * 3.9), font);
-    let (name_font, subtitle_font) = if layout.radius < ROLE_RADIUS {
-        let fitting = font * width / text::sans_width(subtitle, font);
-        (font, fitting.clamp(font - 2.0, font))
-    } else {
-        (font + 1.0, font)
-    };
-    let subtitle_font = match layout.detail {
-        Detail::Protocol => subtitle_font,
-        _ => layout.role_font_size(subtitle),
-    };
-    [
+    let top = offset(0, shown.len());
+    let name = labels::shorten_name_to_fit(name, layout.inner_width(top).max(font * 3.9), font);
+    let mut parts = vec![
         render_shape(state, at, layout.radius),
         svg::text(
             "learn-name member-name middle",
-            at.translated(0.0, -font * 0.6),
-            name_font,
-            format!("{name} "),
+            at.translated(0.0, top),
+            font,
+            name,
         ),
+    ];
+    parts.extend((1..).zip(&shown).map(|(line, (class, size, text))| {
         svg::text(
-            "learn-role middle",
-            at.translated(0.0, font * 0.65),
-            subtitle_font,
-            subtitle.to_owned(),
-        ),
-    ]
-}
-
-/// Renders a member's term on its upper edge.
-pub fn render_term(layout: &Layout, center: Point, term: &str) -> Html {
-    let (font, top) = (11.0, (center.y - layout.radius + 2.0).max(8.0));
-    let (at, half) = (
-        Point::new(center.x, top),
-        text::sans_width(term, font) / 2.0 + 5.0,
-    );
-    html! {
-        <g class="learn-term" data-explains={FieldTerm::Term.name()}>
-            { svg::rect("", svg::centered_rect(at.x - half, at.x + half, at.y, 14.0), 7.0) }
-            { svg::text("middle", at, font, format!(" {term}")) }
-        </g>
-    }
+            class,
+            at.translated(0.0, offset(line, shown.len())),
+            *size,
+            format!(" {text}"),
+        )
+    }));
+    parts
 }
 
 /// Renders the shape of a member in this state as an icon, centered on the origin.

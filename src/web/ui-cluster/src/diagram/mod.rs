@@ -1,10 +1,8 @@
-//! The parts of the cluster diagram: members, links, clients, moving messages and menus.
+//! The parts of the cluster diagram: members, links, moving messages and menus.
 //!
-//! Two panels assemble them: `cluster`, and `stage` for *Messages*. Each picks
-//! a `Detail` for the layout and adds its own annotations. This module knows neither panel.
+//! Two panels assemble them: `cluster`, and `stage` for *Messages*. Each
+//! adds its own annotations. This module knows neither panel.
 
-pub mod client;
-mod client_menu;
 pub mod controls;
 pub mod flight;
 pub mod link;

@@ -19,8 +19,6 @@ pub enum Overlay {
     Message(u64),
     /// The menu of a directed link, given by the sender's and the receiver's index.
     Link(usize, usize),
-    /// The menu of the job with this run ID.
-    Client(u64),
     /// The partition dialog, with a bitmask of the selected members.
     PartitionDialog(u32),
     /// The line that the user is dragging to cut links, given by its start and end.
@@ -57,7 +55,6 @@ impl Overlay {
             Self::Member(index) | Self::Machine(index) => format!("[data-member=\"{index}\"]"),
             Self::Message(id) => format!("[data-testid=\"msg-{id}\"] .message-hit"),
             Self::Link(from, to) => format!("[data-link=\"{from}-{to}\"] circle"),
-            Self::Client(run) => format!("[data-job=\"{run}\"] rect"),
             Self::PartitionDialog(_) => "[data-act=split]".to_owned(),
         }
     }
@@ -74,8 +71,6 @@ pub enum StageAction {
     Layout(LayoutCommand),
     /// Closes the open menu and opens a shell connected to the member with this index.
     OpenShell(usize),
-    /// Closes the open menu, and stops the job with this run ID or kills it.
-    EndJob { run: u64, is_crash: bool },
     /// Closes the open menu or cancels the gesture.
     Close,
 }

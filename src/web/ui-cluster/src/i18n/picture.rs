@@ -1,4 +1,4 @@
-//! Strings for the Learn view's cluster picture.
+//! Strings for the cluster picture.
 
 use ui_base::i18n::labels::{self, Labels};
 
@@ -13,11 +13,12 @@ ui_base::texts! {
     slow: &'static str = "slow", "慢";
     lossy: &'static str = "lossy", "丢包";
     /// Takes the number of messages that wait for a cut link to be healed.
-    stalled: fn(usize) -> String = |count| format!("{count} stalled"), |count| format!("滞留 {count} 条");
-    slow_disk: &'static str = "slow disk", "磁盘慢";
+    stalled: fn(usize) -> String =
+        |count| format!("Messages that wait until this link is healed: {count}"),
+        |count| format!("等待链路恢复的消息：{count} 条");
+    /// The role of a member whose election timer has run out, before it becomes a candidate.
+    leaderless: &'static str = "no leader", "无 Leader";
     empty_disk: &'static str = "no data", "没有数据";
-    /// The long and the short label of a member that is down.
-    kept_on_disk: [&'static str; 2] = ["data is on disk", "on disk"], ["数据仍在磁盘上", "在磁盘上"];
     damaged_log: &'static str = "damaged WAL", "WAL 损坏";
     /// A network link's accessible name. Takes its two members and whether it is cut.
     link: fn(&str, &str, bool) -> String =
@@ -29,6 +30,20 @@ ui_base::texts! {
     vote_answers: [&'static str; 2] = ["Yes", "No"], ["同意", "拒绝"];
     /// The label of a follower's acknowledgment of a write.
     saved: &'static str = "saved", "已保存";
+    clients: &'static str = "Clients", "客户端";
+    /// Takes the number of rows that are out of view.
+    more_clients: fn(usize) -> String = |count| format!("Scroll for {count} more"), |count| format!("滚动查看其余 {count} 个");
+    /// The tooltip of a client's row. Takes its name and its member.
+    connected_to: fn(&str, &str) -> String =
+        |name, member| format!("{name}, connected to {member}"),
+        |name, member| format!("{name}，已连接到 {member}");
+    reconnecting: &'static str = "reconnecting", "正在重连";
+    unanswered: &'static str = "no response", "没有响应";
+    ended: &'static str = "ended", "已结束";
+    stop_client: &'static str = "Stop", "停止";
+    kill_client: &'static str = "Kill", "杀掉";
+    start_again: &'static str = "Start again", "重新启动";
+    dismiss: &'static str = "Dismiss", "移除";
     timed_out: &'static str = "timed out", "请求超时";
     crashed: &'static str = "crashed", "已崩溃";
     dropped: fn(&str) -> String =
@@ -38,11 +53,19 @@ ui_base::texts! {
     member_actions: [&'static str; 6] =
         ["Kill", "Restart", "Freeze", "Thaw", "Isolate", "Heal its links"],
         ["杀掉进程", "重启", "冻结", "解冻", "隔离", "恢复它的链路"];
-    stop_client: &'static str = "Stop (Ctrl-C)", "停止（Ctrl-C）";
-    crash_client: &'static str = "Kill (kill -9)", "杀掉进程（kill -9）";
-    /// The label of a member that does not have the key. Takes the key.
-    no_key: fn(&str) -> String = |key| format!("no {key}"), |key| format!("没有 {key}");
-    /// The tooltip of a member's label. Takes the member and the key.
+    /// The label of a member that does not have the selected key.
+    absent: &'static str = "absent", "不存在";
+    /// The tooltip of a member's revision. Takes the member, its revision and the cluster's.
+    applied: fn(&str, u64, u64) -> String =
+        |member, own, newest| match own < newest {
+            true => format!("{member} is behind: it has revision {own} of {newest}"),
+            false => format!("{member} has every change up to revision {own}"),
+        },
+        |member, own, newest| match own < newest {
+            true => format!("{member} 落后了：它在 revision {own}，集群在 {newest}"),
+            false => format!("{member} 已有 revision {own} 及之前的全部修改"),
+        };
+    /// The tooltip of a member's value. Takes the member and the key.
     local_read: fn(&str, &str) -> String =
         |member, key| format!("What {member} has applied, and returns for get {key} --consistency=s"),
         |member, key| format!("{member} 已应用的值，也就是 get {key} --consistency=s 在这里的结果");

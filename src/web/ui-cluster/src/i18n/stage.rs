@@ -154,6 +154,9 @@ ui_base::texts! {
         },
         |count, since| format!("自 {since} 起滞留 {count} 条");
 
+    /// Short form of `stalled_since` for narrow layouts.
+    stalled: fn(usize) -> String = |count| format!("{count} waiting"), |count| format!("滞留 {count} 条");
+
     /// Short form of `lost_since` for narrow layouts.
     lost: fn(u64) -> String = |lost| format!("{lost} lost"), |lost| format!("丢失 {lost} 条");
 
@@ -172,11 +175,6 @@ ui_base::texts! {
     one_way: fn(&str, &str) -> String =
         |from, to| format!("Cut: {from} to {to}"),
         |from, to| format!("切断：{from} 到 {to}");
-
-    /// A client's accessible name: its title and the member it is connected to.
-    client: fn(&str, &str) -> String =
-        |title, member| format!("{title}, connected to {member}"),
-        |title, member| format!("{title}，已连接到 {member}");
 
     /// Accessible name of a member's menu.
     actions: fn(&str) -> String = |name| format!("{name} actions"), |name| format!("{name} 的操作");

@@ -26,7 +26,6 @@ use session::view::{Cluster, Member};
 use ui_base::{
     drawing::{
         geometry::{
-            Rect,
             links::{group_outline_path, message_path_between},
             members::Layout,
             svg_number,
@@ -43,9 +42,8 @@ pub struct ProtocolLayer {
     pub view: Rc<Cluster>,
     /// See [`session::Session::stalled_links`].
     pub stalled: Vec<((usize, usize), usize)>,
-    /// The picture's clients, and the areas that they cover.
+    /// The picture's clients' wires.
     pub clients: Html,
-    pub client_areas: Vec<Rect>,
     /// Whether the simulation runs too fast for timers to be readable.
     pub is_fast: bool,
     /// The positions of the members and the other parts of the diagram.
@@ -94,7 +92,6 @@ pub struct Backdrop {
     /// re-rendered.
     pub view: Cluster,
     pub stalled: Vec<((usize, usize), usize)>,
-    pub client_areas: Vec<Rect>,
     pub layout: Rc<Layout>,
     pub groups: Vec<Vec<usize>>,
     pub strings: &'static Strings,
@@ -121,7 +118,6 @@ impl Backdrop {
         Self {
             view,
             stalled: layer.stalled.clone(),
-            client_areas: layer.client_areas.clone(),
             layout: layer.layout.clone(),
             groups: partition_groups_to_draw(layer),
             strings: layer.strings,

@@ -29,16 +29,13 @@ use crate::diagram::overlay::{Overlay, StageAction};
 use cut_gesture::PointerEvents;
 use layer::ProtocolLayer;
 use ui_base::{
-    drawing::geometry::{Point, Size, members::Layout},
+    drawing::geometry::{Point, members::Layout},
     platform::browser,
 };
 use ui_host::{
     PanelProps,
     host::{Host, motion::AnimationFrame},
 };
-
-/// The size of the picture that is assumed in tests, and until the panel has been measured.
-pub const DEFAULT_SIZE: Size = Size::new(640.0, 230.0);
 
 /// Pointer state that persists across renders without triggering one.
 #[derive(Default)]

@@ -23,7 +23,7 @@ use ui_base::{
     drawing::{
         geometry::{
             Point,
-            members::{Caption, LINE_HEIGHT, Layout, ROLE_RADIUS, Side, WIDE_CAPTION},
+            members::{Caption, Layout, Side},
             svg_number,
         },
         glossary::FieldTerm,
@@ -32,6 +32,11 @@ use ui_base::{
     i18n::Strings,
 };
 use units::Term;
+
+const LINE_HEIGHT: f64 = 15.0;
+/// The width that a caption needs for two lines, and for full addresses.
+const MEDIUM_CAPTION: f64 = 140.0;
+const WIDE_CAPTION: f64 = 200.0;
 
 /// All inputs for drawing one member. The member is re-rendered only when they change.
 #[derive(PartialEq)]
@@ -62,8 +67,13 @@ pub struct MemberNode {
 }
 
 impl MemberNode {
-    fn caption(&self) -> Option<&Caption> {
-        self.layout.captions.get(self.index)
+    fn caption(&self) -> Option<Caption> {
+        let caption = *self.layout.captions.get(self.index)?;
+        let lines = match caption.bounds.w {
+            ..MEDIUM_CAPTION => 1,
+            _ => (caption.bounds.h / LINE_HEIGHT) as usize,
+        };
+        Some(Caption { lines, ..caption })
     }
 
     fn has_narrow_caption(&self) -> bool {
@@ -199,7 +209,8 @@ fn render_caption(node: &MemberNode, center: Point) -> Option<Html> {
         bounds,
         side,
         lines,
-    } = *node.caption()?;
+        ..
+    } = node.caption()?;
     let indent = match side {
         Side::Left => bounds.w,
         Side::Middle => bounds.w / 2.0,
@@ -261,7 +272,7 @@ fn subtitle(node: &MemberNode) -> (String, SubtitleKind) {
             role_label(member, node.strings).to_owned(),
             SubtitleKind::RoleOrVotes,
         ),
-        _ if node.layout.radius < ROLE_RADIUS && member.last_index.0 > 99 => {
+        _ if node.layout.radius < 27.0 && member.last_index.0 > 99 => {
             (member.last_index.to_string(), SubtitleKind::Index)
         }
         _ => (
@@ -299,7 +310,7 @@ fn render_member_shape(node: &MemberNode) -> Html {
                 { render_timer_ring(node.layout.ring_radius(), progress, timeout) }
             }
             <g class={classes!("learn-member", state)}>
-                { for render_member_body(&node.layout, Point::default(), state, &member.name, &subtitle(node).0) }
+                { for render_member_body(&node.layout, Point::default(), state, &member.name, &[("learn-role middle", subtitle(node).0)]) }
             </g>
             if member.power == Power::Frozen {
                 <path class="badge-frozen" d="M-5-5v10M1-5v10"

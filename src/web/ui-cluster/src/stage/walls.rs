@@ -47,7 +47,7 @@ fn caption_for_cuts(cuts: &[Cut], backdrop: &Backdrop) -> Option<String> {
         (0, 0, _) => (strings.cut_since)(&since),
         (0, _, true) => (strings.lost)(lost),
         (0, _, false) => (strings.lost_since)(lost, &since),
-        (_, _, true) => (backdrop.strings.picture().stalled)(stalled),
+        (_, _, true) => (strings.stalled)(stalled),
         (_, _, false) => (strings.stalled_since)(stalled, &since),
     })
 }
@@ -55,22 +55,20 @@ fn caption_for_cuts(cuts: &[Cut], backdrop: &Backdrop) -> Option<String> {
 /// Renders one caption for all cuts, at the first place along the canvas's edge that is free.
 fn render_cuts_summary(cuts: &[Cut], backdrop: &Backdrop) -> Option<Html> {
     let caption = caption_for_cuts(cuts, backdrop)?;
-    let (layout, clients) = (&backdrop.layout, &backdrop.client_areas);
+    let layout = &backdrop.layout;
     let size = Size::new(text::sans_width(&caption, 12.0) + 8.0, 16.0);
     let columns = [
         layout.size.w / 2.0,
         layout.size.w - size.w / 2.0 - 2.0,
-        size.w / 2.0 + 2.0,
+        layout.column + size.w / 2.0 + 2.0,
     ];
     let corners = [layout.size.h - 9.0, 9.0]
         .into_iter()
         .flat_map(|y| columns.map(|x| Point::new(x, y)));
     let sides = (2..12)
         .flat_map(|row| [columns[1], columns[2]].map(|x| Point::new(x, f64::from(row) * 10.0)));
-    let at = corners.chain(sides).find(|at| {
-        let bounds = Rect::centered(*at, size);
-        layout.is_free(bounds) && !clients.iter().any(|client| client.intersects(bounds))
-    })?;
+    let areas = corners.chain(sides).map(|at| Rect::centered(at, size));
+    let at = layout.placer().place(areas)?.center();
     Some(html! { <g aria-hidden="true">{ svg::text("wall-note middle", at, 12.0, caption) }</g> })
 }
 
@@ -80,9 +78,9 @@ fn render_wall(cut: &Cut, backdrop: &Backdrop) -> Html {
     let mark = |&(from, to): &(usize, usize)| {
         let at = match cut.one_way {
             Some(_) => message_path_between(layout, from, to).point_at(0.5),
-            None => layout.members[from].lerp(layout.members[to], 0.5),
+            None => layout.mark(from, to),
         };
-        let radius = layout.font_size * if layout.members.len() > 3 { 0.55 } else { 0.75 };
+        let radius = layout.mark_radius();
         [
             render_cut_mark(at, radius),
             svg::circle("wall-hit", at, 12.0),

@@ -1,9 +1,8 @@
-//! Places the labels of messages so that they overlap no member, no other message and no other
-//! label.
+//! Places the labels of a picture, so that none covers a shape, a line or another label.
 
 use super::{
     Point, Rect, Size,
-    links::{lane_label_anchor, message_path_between},
+    links::{Segment, lane_label_anchor, message_path_between},
     members::{Layout, Side},
 };
 use units::Arrange;
@@ -14,6 +13,37 @@ const TEXT_HEIGHT: f64 = 13.0;
 const LANE_SAMPLE_STEPS: u32 = 8;
 /// Half the side of the square that a message's icon occupies.
 const MESSAGE_RADIUS: f64 = 7.0;
+
+/// The space that a label leaves around a line.
+const LINE_CLEARANCE: f64 = 2.0;
+
+/// The parts of a picture that a label must keep clear of.
+#[derive(Clone, Debug, Default)]
+pub struct Placer {
+    /// The area in which labels may lie.
+    pub bounds: Rect,
+    /// The center and the radius of each round shape.
+    pub discs: Vec<(Point, f64)>,
+    pub lines: Vec<Segment>,
+    pub labels: Vec<Rect>,
+}
+
+impl Placer {
+    pub fn is_free(&self, area: Rect) -> bool {
+        let padded = area.expanded(LINE_CLEARANCE);
+        self.bounds.contains(area)
+            && (self.discs.iter()).all(|(center, radius)| area.distance(*center) >= *radius)
+            && !self.labels.iter().any(|label| label.intersects(area))
+            && !self.lines.iter().any(|line| line.crosses(padded))
+    }
+
+    /// Returns the first free one of the `candidates`, and keeps later labels away from it.
+    pub fn place(&mut self, candidates: impl IntoIterator<Item = Rect>) -> Option<Rect> {
+        let area = candidates.into_iter().find(|area| self.is_free(*area))?;
+        self.labels.push(area);
+        Some(area)
+    }
+}
 
 /// The position of a label relative to its message.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -47,30 +77,15 @@ pub struct LabelRequest {
     pub is_held: bool,
 }
 
-/// The areas of the diagram that a new label must not overlap.
-struct OccupiedAreas<'a> {
-    layout: &'a Layout,
-    rects: Vec<Rect>,
-}
-
-impl<'a> OccupiedAreas<'a> {
-    fn from_members(layout: &'a Layout) -> Self {
-        Self {
-            layout,
-            rects: Vec::new(),
-        }
-    }
-
-    fn collides(&self, bounds: Rect) -> bool {
-        !self.layout.is_free(bounds) || self.rects.iter().any(|rect| rect.intersects(bounds))
-    }
-}
-
 /// Returns the possible positions of a message's label, ordered by the number of collisions along
 /// the message's whole path, so that the label rarely has to change sides.
-fn candidate_positions(occupied: &OccupiedAreas<'_>, request: &LabelRequest) -> Vec<LabelPosition> {
+fn candidate_positions(
+    occupied: &Placer,
+    layout: &Layout,
+    request: &LabelRequest,
+) -> Vec<LabelPosition> {
     use Side::{Left, Middle, Right};
-    let lane = message_path_between(occupied.layout, request.lane.0, request.lane.1);
+    let lane = message_path_between(layout, request.lane.0, request.lane.1);
     let under = if request.is_held { 28.0 } else { 20.0 };
     let (below, above) = ((0.0, under, Middle), (0.0, -11.0, Middle));
     // Prefer below on horizontal lanes, so that two messages that a member sends at once both stay
@@ -87,6 +102,9 @@ fn candidate_positions(occupied: &OccupiedAreas<'_>, request: &LabelRequest) -> 
         (-9.0, -9.0, Left),
         (9.0, under, Right),
         (-9.0, under, Left),
+        // On a short link, only these fit between its members.
+        (26.0, -11.0, Middle),
+        (-26.0, -11.0, Middle),
     ];
     let offsets = [first]
         .into_iter()
@@ -97,7 +115,7 @@ fn candidate_positions(occupied: &OccupiedAreas<'_>, request: &LabelRequest) -> 
         let samples = (0..=LANE_SAMPLE_STEPS)
             .map(|index| lane.point_at(f64::from(index) / f64::from(LANE_SAMPLE_STEPS)));
         samples
-            .filter(|at| occupied.collides(spot.bounds(*at, request.width)))
+            .filter(|at| !occupied.is_free(spot.bounds(*at, request.width)))
             .count()
     };
     let spots = offsets.map(|(x, y, side)| LabelPosition {
@@ -131,16 +149,16 @@ const LANE_LABEL_WIDTH: f64 = 46.0;
 /// avoiding members and other such labels where possible.
 #[must_use]
 pub fn place_lane_labels(layout: &Layout, lanes: &[(usize, usize)]) -> Vec<(Point, Side)> {
-    let mut occupied = OccupiedAreas::from_members(layout);
+    let mut occupied = layout.placer();
     let place_label = |lane: &(usize, usize)| {
         let candidates =
             LANE_LABEL_FRACTIONS.map(|fraction| lane_label_anchor(layout, *lane, fraction));
         let rect = |(at, side): (Point, Side)| text_bounds(at, side, LANE_LABEL_WIDTH);
         let free = candidates
             .into_iter()
-            .find(|spot| !occupied.collides(rect(*spot)));
+            .find(|spot| occupied.is_free(rect(*spot)));
         let chosen = free.unwrap_or(candidates[0]);
-        occupied.rects.push(rect(chosen));
+        occupied.labels.push(rect(chosen));
         chosen
     };
     lanes.iter().map(place_label).collect()
@@ -156,23 +174,23 @@ pub fn place_message_labels(
     messages: &[Point],
     lanes: &[(usize, usize)],
 ) -> Vec<Option<LabelPosition>> {
-    let mut occupied = OccupiedAreas::from_members(layout);
+    let mut occupied = layout.placer();
     let lane_labels = place_lane_labels(layout, lanes).into_iter();
     let lane_labels = lane_labels.map(|(at, side)| text_bounds(at, side, LANE_LABEL_WIDTH));
-    occupied.rects.extend(lane_labels);
+    occupied.labels.extend(lane_labels);
     let candidates: Vec<Vec<LabelPosition>> = requests
         .iter()
-        .map(|requests| candidate_positions(&occupied, requests))
+        .map(|requests| candidate_positions(&occupied, layout, requests))
         .collect();
     let side = Size::new(2.0 * MESSAGE_RADIUS, 2.0 * MESSAGE_RADIUS);
     let glyph = |at: &Point| Rect::new(at.translated(-MESSAGE_RADIUS, -MESSAGE_RADIUS), side);
-    occupied.rects.extend(messages.iter().map(glyph));
+    occupied.labels.extend(messages.iter().map(glyph));
     let mut place_label = |(requests, spots): (&LabelRequest, Vec<LabelPosition>)| {
         let rect = |spot: &LabelPosition| spot.bounds(requests.position, requests.width);
         let free = spots
             .into_iter()
-            .find(|spot| !occupied.collides(rect(spot)))?;
-        occupied.rects.push(rect(&free));
+            .find(|spot| occupied.is_free(rect(spot)))?;
+        occupied.labels.push(rect(&free));
         Some(free)
     };
     requests

@@ -2,10 +2,10 @@
 
 use super::{
     Point, Rect, Size,
-    members::{Detail, Layout, Side},
+    members::{Layout, Side},
 };
 
-/// The distance between a link and each of its two lanes, at `Detail::Protocol`.
+/// The distance between a link and each of its two lanes.
 const LANE_OFFSET: f64 = 5.5;
 
 /// A directed line segment.
@@ -80,15 +80,11 @@ pub fn message_path_between(layout: &Layout, from: usize, to: usize) -> Segment 
     let (Some(&from), Some(&to)) = (layout.members.get(from), layout.members.get(to)) else {
         return Segment::default();
     };
-    let (inset, offset) = match layout.detail {
-        Detail::Protocol => (layout.ring_radius() + 4.0, LANE_OFFSET),
-        Detail::Writes | Detail::Logs | Detail::Overview => (layout.radius, 0.0),
-    };
-    let inset = (inset / from.distance(to).max(1.0)).min(0.4);
+    let inset = (layout.ring_radius() / from.distance(to).max(1.0)).min(0.4);
     let direction = from.direction_to(to);
     let at = |fraction| {
         from.lerp(to, fraction)
-            .translated(direction.y * offset, -direction.x * offset)
+            .translated(direction.y * LANE_OFFSET, -direction.x * LANE_OFFSET)
     };
     Segment {
         start: at(inset),

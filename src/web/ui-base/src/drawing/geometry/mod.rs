@@ -3,18 +3,15 @@
 //! This module must not depend on components, DOM elements or UI strings. A diagram is a function
 //! of its view model, its measured size and the virtual time.
 
-pub mod canvas;
-pub mod client_slots;
-pub mod clients;
 pub mod cut;
 pub mod labels;
 pub mod links;
 pub mod members;
 pub mod menu;
-pub mod overview;
 pub mod text;
 pub mod time;
 pub mod trig;
+pub mod wires;
 
 use units::Micros;
 
@@ -108,6 +105,16 @@ impl Rect {
     #[must_use]
     pub fn centered(center: Point, size: Size) -> Self {
         Self::new(center.translated(-size.w / 2.0, -size.h / 2.0), size)
+    }
+
+    pub fn center(self) -> Point {
+        Point::new(self.x + self.w / 2.0, self.y + self.h / 2.0)
+    }
+
+    /// Whether `other` lies entirely inside this rectangle.
+    pub fn contains(self, other: Self) -> bool {
+        (self.x..=self.x + self.w - other.w).contains(&other.x)
+            && (self.y..=self.y + self.h - other.h).contains(&other.y)
     }
 
     /// Returns the rectangle with `margin` added on every side.
