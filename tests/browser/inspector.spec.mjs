@@ -21,7 +21,7 @@ test("inspector: an old version is restored by a visible command, without losing
   const user = await open(browser, appUrl, "&scene=config");
   const inspector = user.byTestId("selection");
   const labels = row(user, "/config/app").locator(".store-text");
-  await expect(labels).toHaveText([/^\{"/, /pool"?:50/, /pg-2/, /pool"?:0/]);
+  await expect(labels).toHaveText([/^\{"/, "pool: 20 → 50", "db: pg-1 → pg-2", /^pool.* → 0/]);
   await user.prompt().fill("echo mine");
   await user.byTestId("rev-5-0").click();
   await expect(inspector.locator("[data-field=previous]")).toHaveText('Revision 3 had "db":"pg-1"');

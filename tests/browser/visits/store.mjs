@@ -250,7 +250,7 @@ async function watchOfDeadMember(browser, base) {
   await run(visitor, "put k one");
   await watchLane(visitor, "watching", ["PUT"]);
   await run(visitor, "sim kill infra3", "put k two");
-  await watchLane(visitor, "stalled at rev 2", ["PUT", "waiting"]);
+  await watchLane(visitor, "still at rev 2", ["PUT", "waiting"]);
   await run(visitor, "sim restart infra3");
   await visitor.advance(10_000);
   await watchLane(visitor, "watching", ["PUT", "replayed"]);

@@ -14,7 +14,7 @@ const KEY_COLUMNS_MAX: usize = 48;
 pub fn describe(kind: &JobKind, words: &Strings) -> String {
     match kind {
         JobKind::Renewing { letter } => (words.labels.renewing)(letter),
-        JobKind::Watching { key } if key[..] == [0] => (words.labels.watching)("…"),
+        JobKind::Watching { key } if key[..] == [0] => (words.labels.watching)("*"),
         JobKind::Watching { key } => {
             (words.labels.watching)(&elide_middle(&escape_key(key), KEY_COLUMNS_MAX))
         }

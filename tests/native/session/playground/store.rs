@@ -74,10 +74,10 @@ fn a_label_names_what_its_own_revision_changed_wherever_the_window_starts() {
         );
     }
     let changes = [
-        (3, r#"…"pool":50<"#),
-        (4, r#"…"db":2<"#),
-        (5, r#"…"pool":70<"#),
-        (6, r#"…"db":3<"#),
+        (3, "pool: 20 → 50<"),
+        (4, "db: 1 → 2<"),
+        (5, "pool: 50 → 70<"),
+        (6, "db: 2 → 3<"),
     ];
     for until in 3..=6 {
         let mut query = ModelQuery::new(session.best_informed_member(), 2);
@@ -92,7 +92,7 @@ fn a_label_names_what_its_own_revision_changed_wherever_the_window_starts() {
             );
         }
         assert!(
-            !html.contains(r#"…"pool":20"#),
+            !html.contains("+ pool"),
             "revision 2 changed no field: {html}"
         );
     }
@@ -101,8 +101,8 @@ fn a_label_names_what_its_own_revision_changed_wherever_the_window_starts() {
 #[test]
 fn a_stalled_watch_waits_for_its_events_and_says_where_it_is() {
     for (fault, repair, status) in [
-        ("kill", "restart infra3", "stalled at rev 2"),
-        ("freeze", "thaw infra3", "stalled at rev 2"),
+        ("kill", "restart infra3", "still at rev 2"),
+        ("freeze", "thaw infra3", "still at rev 2"),
         ("isolate", "heal", " at rev 2"),
     ] {
         let mut session = ready_session();

@@ -1,12 +1,14 @@
 //! Shortens keys, values and durations to fit the space that the store diagram has for them.
 
+mod fields;
 mod json;
 mod names;
 mod values;
 
+pub use fields::changed_fields;
 pub use json::indent_json;
 pub use names::shorten_names;
-pub use values::{ValueLabel, changed_fields, fit_value_labels};
+pub use values::{ValueLabel, fit_value_labels};
 
 use crate::{
     drawing::{
@@ -24,6 +26,8 @@ use units::Micros;
 /// The minimum useful length of a shortened label, in characters. A value that would have to be
 /// shortened to this length or less is omitted.
 const MIN_CHARS: usize = 3;
+/// The maximum number of bytes of a value to format. No row is wide enough for more.
+const LABEL_BYTES_MAX: usize = 240;
 const TINTS: [&str; 7] = [
     "tint-cyan",
     "tint-plum",
@@ -45,14 +49,19 @@ pub fn row_name(row: &Row) -> String {
     formatting::escape_key(own.unwrap_or(&row.key))
 }
 
-/// Returns a watch's key, followed by an ellipsis if the watch covers a range.
+/// Returns the keys that a watch covers: `key`, `prefix*` or `from..to`.
 pub fn watch_key_label(watch: &WatchRow) -> String {
-    let range = if watch.range_end.is_empty() {
-        ""
-    } else {
-        "…"
+    let key = formatting::escape_key(&watch.key);
+    let is_next = |(last, start): (&u8, &[u8])| {
+        watch.range_end.split_last() == Some((&last.wrapping_add(1), start))
     };
-    format!("{}{range}", formatting::escape_key(&watch.key))
+    match &watch.range_end[..] {
+        [] => key,
+        [0] if matches!(watch.key[..], [] | [0]) => "*".to_owned(),
+        [0] => format!("{key}.."),
+        _ if watch.key.split_last().is_some_and(is_next) => format!("{key}*"),
+        end => format!("{key}..{}", formatting::escape_key(end)),
+    }
 }
 
 /// Returns the indentation of a row's name in pixels, based on its depth and on whether it has a
@@ -92,6 +101,11 @@ fn truncate_to_fit(text: &str, width: f64, font: f64) -> String {
         used <= width
     });
     fitting.chain(['…']).collect()
+}
+
+fn escape(bytes: &[u8]) -> String {
+    let (text, omitted) = formatting::truncate_and_escape_bytes(bytes, LABEL_BYTES_MAX);
+    if omitted > 0 { text + "…" } else { text }
 }
 
 fn common_prefix_len(one: &[u8], other: &[u8]) -> usize {

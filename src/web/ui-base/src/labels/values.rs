@@ -1,78 +1,28 @@
-//! Labels the successive values of a key. A value that does not fit shows the fields that changed.
+//! Labels the successive values of a key. A value that does not fit shows what changed, such as
+//! `pool: 10 → 20`. An ellipsis always means that text was cut.
 
-use super::{MIN_CHARS, columns_in_width, common_prefix_len, truncate_to_fit, word_start};
-use crate::{
-    drawing::{formatting::truncate_and_escape_bytes, geometry::text::mono_width},
-    i18n::labels::Labels as Words,
+use super::{
+    MIN_CHARS, columns_in_width, common_prefix_len, escape, fields::Change, truncate_to_fit,
+    word_start,
 };
+use crate::{drawing::geometry::text::mono_width, i18n::labels::Labels as Words};
 use session::model::Row;
 
-/// The maximum number of bytes of a value to format. No row is wide enough for more.
-const LABEL_BYTES_MAX: usize = 240;
-/// The number of bytes before and after the first difference in which changed fields are looked for.
-const COMPARED_BYTES_MAX: usize = 2_000;
+/// A column grows to fit a change's old and new value only if that takes at most this many characters.
+const WIDENED_CHARS_MAX: usize = 22;
 
 /// The ways to label one value.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ValueLabel {
     /// Labels that are used only whole, longest first. The first is the value itself.
     choices: Vec<String>,
-    /// The value from the word in which it differs from the previous one. It can be cut short.
+    /// The first change, or else the value from the word in which it differs. It can be cut short.
     from_word: String,
     /// The value from the character in which it differs.
     from_difference: String,
     /// The width of a label that names a changed field, at font size 1.
     field_width: Option<f64>,
     is_same_as_previous: bool,
-}
-
-fn escape(bytes: &[u8]) -> String {
-    let (text, omitted) = truncate_and_escape_bytes(bytes, LABEL_BYTES_MAX);
-    if omitted > 0 { text + "…" } else { text }
-}
-
-/// Splits JSON, YAML or `name=value` pairs into fields, without parsing them.
-fn split_fields(value: &[u8]) -> Vec<&[u8]> {
-    let (mut is_quoted, mut is_escaped) = (false, false);
-    let fields = value.split(|byte| {
-        is_quoted = (is_quoted != (*byte == b'"' && !is_escaped)) && *byte != b'\n';
-        is_escaped = *byte == b'\\' && !is_escaped;
-        !is_quoted && b",;&{}[]\n".contains(byte)
-    });
-    fields
-        .map(<[u8]>::trim_ascii)
-        .filter(|field| !field.is_empty())
-        .collect()
-}
-
-/// Ignores the spaces after a JSON name.
-fn is_same_field(one: &[u8], other: &[u8]) -> bool {
-    let shared = common_prefix_len(one, other);
-    one == other
-        || (one[..shared].trim_ascii_end().ends_with(b"\":")
-            && one[shared..].trim_ascii_start() == other[shared..].trim_ascii_start())
-}
-
-/// Returns the fields of `value` that `other` does not have, or none if it has only one field.
-pub fn changed_fields(value: &[u8], other: &[u8]) -> Vec<String> {
-    let shared = common_prefix_len(value, other);
-    let near = shared.saturating_sub(COMPARED_BYTES_MAX)..shared + COMPARED_BYTES_MAX;
-    let [own, others] = [value, other].map(|bytes| {
-        let mut fields = split_fields(&bytes[near.start..near.end.min(bytes.len())]);
-        // The last field is incomplete.
-        fields.pop_if(|_| near.end < bytes.len());
-        fields
-    });
-    let is_changed = |(index, field): &(usize, &&[u8])| match own.len() == others.len() {
-        true => !is_same_field(others[*index], field),
-        false => !others.iter().any(|other| is_same_field(other, field)),
-    };
-    let changed = own
-        .iter()
-        .enumerate()
-        .filter(is_changed)
-        .filter(|_| own.len() > 1);
-    changed.map(|(_, field)| escape(field)).collect()
 }
 
 impl ValueLabel {
@@ -90,7 +40,7 @@ impl ValueLabel {
                 label.choices = vec![escape(value), long, short];
                 label.is_same_as_previous = previous == Some(value);
             } else if let Some(previous) = previous {
-                label.count_changed_fields(value, previous, strings);
+                label.show_changes(&Change::between(previous, value), strings);
             }
             label
         };
@@ -113,51 +63,27 @@ impl ValueLabel {
         }
     }
 
-    fn count_changed_fields(&mut self, value: &[u8], previous: &[u8], strings: &Words) {
-        let mut fields = changed_fields(value, previous);
-        let name_of = |field: &str| {
-            field
-                .split_once([':', '='])
-                .map(|(name, _)| name.to_owned())
+    /// Adds the labels that name what changed: all of it, then its first field with a count of the others.
+    fn show_changes(&mut self, changes: &[Change], strings: &Words) {
+        let labels: Vec<[String; 2]> = changes.iter().map(Change::labels).collect();
+        let Some(([long, short], others)) = labels.split_first() else {
+            return;
         };
-        let mut removed = changed_fields(previous, value);
-        // A field without a name, such as an array element, may just have been replaced.
-        removed.retain(|old| fields.iter().all(|new| name_of(new) != name_of(old)));
-        fields.extend(removed.iter().map(|old| format!("−{old}")));
-        if let Some(first) = fields.first() {
-            // The name of an object or array has no value of its own, and its fields follow.
-            let separated = fields
-                .iter()
-                .flat_map(|field| [field.as_str(), if field.ends_with(':') { "…" } else { "," }]);
-            self.choices.push(format!(
-                "…{}",
-                String::from_iter(separated).trim_end_matches(',')
-            ));
-            let mut leaves = fields.iter().filter(|field| !field.ends_with(':'));
-            let first = leaves.next().unwrap_or(first);
-            self.show_field(first, leaves.count(), strings);
-        }
-    }
-
-    /// Adds the labels that name one changed field, and count `more`.
-    fn show_field(&mut self, field: &str, more: usize, strings: &Words) {
-        let bare = format!("…{}", field.replace('"', "").replace(": ", ":"));
-        if more > 0 {
-            let [and_more, count] = (strings.more_changes)(more);
-            self.field_width = Some(mono_width(&format!("{bare}{and_more}"), 1.0));
-            return self
-                .choices
-                .extend([format!("…{field}{and_more}"), bare + &and_more, count]);
-        }
-        self.field_width = Some(mono_width(&bare, 1.0));
-        self.choices.extend([format!("…{field}"), bare]);
-        // A removed field has no value to show.
-        if let Some((_, value)) = field
-            .split_once([':', '='])
-            .filter(|_| !field.starts_with('−'))
-        {
-            self.choices.push(format!("…{}", value.trim()));
-        }
+        let [and_more, count] = match others.len() {
+            0 => Default::default(),
+            more => (strings.more_changes)(more),
+        };
+        let [long, short] = [long, short].map(|label| format!("{label}{and_more}"));
+        let wanted = if long.chars().count() <= WIDENED_CHARS_MAX {
+            &long
+        } else {
+            &short
+        };
+        self.field_width = Some(mono_width(wanted, 1.0));
+        self.from_word.clone_from(&short);
+        let all = Vec::from_iter(labels.iter().map(|[long, _]| long.as_str())).join(", ");
+        self.choices.extend([all, long, short]);
+        self.choices.extend((!others.is_empty()).then_some(count));
     }
 
     /// Returns the width of the whole value at font size 1.
@@ -218,14 +144,6 @@ mod tests {
     }
 
     #[test]
-    fn reformatted_json_field_is_not_a_change() {
-        assert_eq!(
-            changed_fields(br#"{"a": 1, "b": 2}"#, br#"{"a":1,"b":3}"#),
-            [r#""b": 2"#]
-        );
-    }
-
-    #[test]
     fn json_that_does_not_fit_shows_its_changed_fields() {
         let values = [
             r#"{"db":"pg-1","pool":20,"debug":false}"#,
@@ -239,9 +157,9 @@ mod tests {
             fit(&values, 17),
             [
                 r#"{"db":"pg-1","po…"#,
-                r#"…"pool":50"#,
-                "…db:pg-2, 1 more",
-                r#"…−"debug":true"#,
+                "pool: 20 → 50",
+                "db → pg-2, 1 more",
+                "− debug: true",
                 "same as rev 2"
             ]
         );
@@ -249,7 +167,7 @@ mod tests {
             fit(&[r#"{"a":1,"b":2,"c":3}"#, r#"{"a":9,"b":2}"#], 11)[1],
             "2 changes"
         );
-        assert_eq!(fit(&values, 8)[..2], [r#"{"db":"…"#, "…pool:50"]);
+        assert_eq!(fit(&values, 9)[..2], [r#"{"db":"p…"#, "pool → 50"]);
     }
 
     #[test]
@@ -258,7 +176,7 @@ mod tests {
             r#"{"db":"pg-1","pool":20}"#,
             r#"{"db":"pg-1","pool":20,"flags":{"beta":true}}"#,
         ];
-        assert_eq!(fit(&values, 14)[1], r#"…"beta":true"#);
+        assert_eq!(fit(&values, 18)[1], "+ flags.beta: true");
     }
 
     #[test]

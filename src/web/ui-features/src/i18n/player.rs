@@ -29,7 +29,7 @@ ui_base::texts! {
         |difference, step| {
             let cause = match difference {
                 Difference::Key(key) => &format!("The key `{key}` has changed"),
-                Difference::Members => "The servers or their network have changed",
+                Difference::Members => "The members or their network have changed",
                 Difference::Leader => "There has been another election",
                 Difference::Compaction => "Old revisions have been compacted",
                 _ => "Your experiment changed what happens next",

@@ -92,7 +92,7 @@ impl Host {
                 && !session.world().config().kubeadm
         };
         self.is_playground_shown()
-            && !self.is_foreign_session()
+            && (!self.is_foreign_session() || self.origin() == super::SessionOrigin::CustomSettings)
             && self.is_untouched()
             && self.read(is_new)
     }

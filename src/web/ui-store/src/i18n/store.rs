@@ -59,13 +59,9 @@ ui_base::texts! {
 
     /// A watch's status, in order: running, stalled, ended, canceled by etcd.
     watch_states: [&'static str; 4] =
-        ["watching", "stalled", "stopped", "canceled"],
-        ["监听中", "已停滞", "已停止", "已取消"];
-    /// The status of a stalled watch that has events waiting. Takes the last revision that it received.
-    stalled_at: fn(u64) -> String =
-        |revision| format!("stalled at rev {revision}"),
-        |revision| format!("停滞在 rev {revision}");
-    /// The same for a watch whose member is cut off, or that is reconnecting.
+        ["watching", "no answer", "stopped", "canceled"],
+        ["监听中", "无响应", "已停止", "已取消"];
+    /// The status of a watch that has events waiting. Takes the last revision that it received.
     still_at: fn(u64) -> String =
         |revision| format!("still at rev {revision}"),
         |revision| format!("仍在 rev {revision}");

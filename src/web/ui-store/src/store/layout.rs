@@ -419,7 +419,7 @@ impl StoreLayout {
             self.scrolled_rows.push(y);
             y
         };
-        // Place each watch below the last key that it covers, or below all keys if it covers none.
+        // In a lesson, each watch is below the last key that it covers, or below all keys if it covers none.
         let under = |watch: &session::view::WatchRow| {
             let mut rows = view.rows.iter();
             rows.rposition(|row| super::watches::covers_row(watch, row))
@@ -428,7 +428,7 @@ impl StoreLayout {
         self.watches = vec![0.0; watches.len()];
         for placed in 0..=view.rows.len() {
             for (index, lane) in watches.iter().enumerate() {
-                if !pins_watches && under(&lane.watch) == placed {
+                if !is_compact && under(&lane.watch) == placed {
                     self.watches[index] = next(watch_pitch);
                 }
             }
@@ -453,6 +453,9 @@ impl StoreLayout {
             for (index, y) in self.watches.iter_mut().enumerate() {
                 *y = first + (index as f64 + 0.5) * watch_pitch;
             }
+        } else if is_compact {
+            // The playground's rows keep their order whether or not the watches are pinned.
+            self.watches.fill_with(|| next(watch_pitch));
         }
     }
 

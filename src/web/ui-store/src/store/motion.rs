@@ -252,6 +252,9 @@ impl AnimatedParts {
                 "above",
                 (self.scale.width + OVERHANG + 6.0 - width).clamp(-OVERHANG, 0.0),
             )
+        } else if lease.expires.is_none() {
+            // Without a leader, all bars look alike, whatever their length.
+            ("across", 5.0)
         } else if width + 4.0 <= length {
             ("inside", length - 5.0)
         } else if track + width <= self.scale.width + 8.0 {

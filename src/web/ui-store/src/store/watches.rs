@@ -51,10 +51,10 @@ pub(super) fn describe_status(lane: &WatchLane, strings: &Words) -> (&'static st
     let (name, index) = match (lane.status, lane.stuck_at) {
         (WatchStatus::Compacted { .. }, _) => ("compacted", 3),
         (WatchStatus::Ended, _) => ("ended", 2),
-        (_, Some(revision)) if lane.is_stalled => {
-            return ("stalled", (strings.stalled_at)(revision));
+        (_, Some(revision)) => {
+            let name = if lane.is_stalled { "stalled" } else { "behind" };
+            return (name, (strings.still_at)(revision));
         }
-        (_, Some(revision)) => return ("behind", (strings.still_at)(revision)),
         _ if lane.is_stalled => ("stalled", 1),
         _ => ("connected", 0),
     };

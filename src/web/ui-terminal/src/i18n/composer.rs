@@ -8,7 +8,7 @@ ui_base::texts! {
     clear: &'static str = "Clear the prompt", "清空输入";
     /// Describes put, get, del, watch, lease, txn, compaction and sim, in that order.
     verbs: [&'static str; 8] =
-        ["write", "read", "delete", "follow", "expire", "write if", "drop history", "faults"],
+        ["write", "read", "delete", "follow", "set a TTL", "write if", "drop history", "faults"],
         ["写入", "读取", "删除", "监听", "租约", "条件写入", "压缩历史", "故障"];
     type_key: &'static str = "Type a key", "请输入 key";
     type_value: &'static str = "Type a value", "请输入值";

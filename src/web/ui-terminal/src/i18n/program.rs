@@ -155,8 +155,8 @@ ui_base::texts! {
 
     /// Badge on a stale read. Takes the revision that was read.
     stale: fn(u64) -> String =
-        |from| format!("stale, from r{from}"),
-        |from| format!("过时数据，来自 r{from}");
+        |from| format!("stale, from rev {from}"),
+        |from| format!("过时数据，来自 rev {from}");
 
     stale_label: &'static str = "Stale", "过时数据";
 

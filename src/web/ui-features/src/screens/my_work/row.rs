@@ -36,6 +36,8 @@ pub(super) fn Row(props: &Props) -> Html {
             browser::focus_and_select(RENAME_FIELD_ID);
         }
     });
+    // Each keystroke is saved, so Escape has to put this back.
+    let original = use_memo(edited.is_some(), |_| title.clone());
     let setter = edited.setter();
     let set_edited = Callback::from(move |text| setter.set(text));
     if let Some(value) = (*edited).clone() {
@@ -45,7 +47,12 @@ pub(super) fn Row(props: &Props) -> Html {
             on_rename.emit(text.trim().to_owned());
             Some(text)
         });
+        let on_rename = props.on_rename.clone();
+        let is_changed = value != *original;
         let onkeydown = move |event: KeyboardEvent| {
+            if key_name(&event) == "Escape" && is_changed {
+                on_rename.emit((*original).clone());
+            }
             if matches!(key_name(&event).as_str(), "Enter" | "Escape") {
                 // Enter would go on to press the button that gets the focus.
                 event.prevent_default();
