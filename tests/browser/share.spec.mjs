@@ -109,10 +109,12 @@ test("share: the dialog lists files, replaces a hidden password and copies on a 
   await sender.button("Copy link").click();
   await expect.poll(() => clipboard(sender)).toBe(link);
   expect(unpack(link)).not.toContain("hunter2");
-  await page.getByRole("tab", { name: "Files" }).click();
+  await sender.chooseExport("Copy the console");
+  await expect.poll(() => clipboard(sender)).toContain("put a 1\nOK");
+  expect(await clipboard(sender)).not.toContain("hunter2");
   for (const name of ["Save script", "Shell script", "Go program"]) {
     const download = page.waitForEvent("download");
-    await page.getByRole("link", { name }).click();
+    await sender.chooseExport(name);
     const text = await readFile(await (await download).path(), "utf8");
     expect([text.includes("password-1"), text.includes("hunter2")], name).toEqual([true, false]);
   }

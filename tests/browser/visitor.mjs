@@ -85,14 +85,23 @@ export class Visitor {
     await this.page.locator("#shell-menu").getByText(name, { exact: true }).click();
   }
 
-  /** Opens the Share dialog on one of its tabs. */
-  async share(tab) {
+  async share() {
     await this.page.locator("[popovertarget=share]:not([popovertargetaction=hide]):visible").click();
-    await this.page.locator("#share").getByRole("tab", { name: tab, exact: true }).click();
+  }
+
+  /** Opens the open Share dialog's Export menu, and returns one of its items. */
+  async exportItem(name) {
+    const menu = this.page.locator("#export-menu");
+    if (!(await menu.isVisible())) await this.page.locator("[popovertarget=export-menu]").click();
+    return menu.getByRole("menuitem", { name });
+  }
+
+  async chooseExport(name) {
+    await (await this.exportItem(name)).click();
   }
 
   async openPictureDialog() {
-    await this.share("Picture");
+    await this.share();
     await this.button("Save a picture…").click();
   }
 

@@ -40,12 +40,6 @@ async function open(page, url) {
   await page.until(() => document.documentElement?.dataset.rest === "here");
 }
 
-/** Changing the tab clears the dialog's status. */
-async function selectTab(page, name) {
-  await page.click("#share [role=tab]", name);
-  await page.until(() => !document.querySelector("#share [role=status]").textContent);
-}
-
 async function openShareDialog(page) {
   await page.click("button", "Share");
   await page.until(() => Boolean(document.getElementById("share-link")));
@@ -59,7 +53,7 @@ async function share(page, base) {
   assert.match(copied, /#v1,/);
   assert.equal(copied, await page.run(() => document.getElementById("share-link").value));
 
-  await selectTab(page, "Files");
+  await page.click("#share button", "Export");
   assert.match(await copyWith(page, "#share button", "Copy as script", /^Script copied/), /put 你好 world/);
 }
 
@@ -79,7 +73,7 @@ async function withoutClipboardApi(page, base) {
     Object.defineProperty(navigator, "clipboard", { value: undefined });
   });
   await openShareDialog(page);
-  await selectTab(page, "Files");
+  await page.click("#share button", "Export");
   assert.match(await copyWith(page, "#share button", "Copy as script", /^Script copied/), /put a 1/);
 }
 

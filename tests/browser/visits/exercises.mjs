@@ -36,6 +36,8 @@ async function task(browser, base) {
       navigator.storage.persist = async () => (window.hasRequestedPersistence = true);
     });
   const user = await Student.open(browser, base, { query: "&lesson=core-keys", prepare });
+  await user.page.locator(".player").waitFor();
+  await user.share();
   await user.button("Assign as homework").click();
   await user.page.getByLabel("Only the task: Remove one user").check();
   const [link, files] = [await user.page.getByLabel("Assignment link").inputValue(), {}];

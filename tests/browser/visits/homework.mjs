@@ -24,8 +24,8 @@ async function assignAndCollect(browser, base) {
   const teacher = await Student.open(browser, base, { query: "&mode=playground", ...CLIPBOARD });
   await teacher.enter("etcdctl put tea green", "OK");
   await teacher.enter("etcdctl get tea --print-value-only", "green");
-  await teacher.share("Lesson");
-  await teacher.button("Turn this session into a lesson").click();
+  await teacher.share();
+  await teacher.chooseExport("Turn this session into a lesson");
   const field = codeEditor(teacher.page, "Lesson text");
   const draft = await field.inputValue();
   assert.match(draft, /\$ etcdctl put tea green\nexpect put tea = green\n[^]*expect printed green\n/);
@@ -160,6 +160,8 @@ async function assignmentsAreSeparate(browser, base) {
   const user = await Student.open(browser, base, { query: "&lesson=core-keys&goto=2" });
   const link = async () => {
     await user.page.goto(`${base}?lang=en&lesson=core-keys`);
+    await user.page.locator(".player").waitFor();
+    await user.share();
     await user.button("Assign as homework").click();
     return user.page.getByLabel("Assignment link").inputValue();
   };
@@ -262,8 +264,8 @@ async function editor(browser, base) {
 
   await author.tab("Playground").click();
   await author.enter("etcdctl put c 1", "OK");
-  await author.share("Lesson");
-  await author.button("Turn this session into a lesson").click();
+  await author.share();
+  await author.chooseExport("Turn this session into a lesson");
   await author.chooseFromMenu("My work");
   await author.page.getByRole("button", { name: /^Mine/ }).click();
   await author.until(async () => (await field.inputValue()) === text, "the replaced draft is lost");

@@ -63,11 +63,10 @@ async function links(browser, base) {
   await user.page.locator(".player").waitFor();
   await user.button("Share").click();
   await user.page.getByRole("textbox", { name: "Link", exact: true }).waitFor();
-  await user.page.getByRole("tab", { name: "Lesson" }).click();
-  await user.button("Copy a link to this step only").click();
+  await user.chooseExport("Copy a link to this step only");
   const copied = () => user.page.evaluate(() => navigator.clipboard.readText());
   await user.until(async () => (await copied()) === `${base}?mode=learn&lesson=leases`, "the link was not copied");
-  const article = await user.page.getByRole("link", { name: "Read as an article" }).evaluate((link) => link.href);
+  const article = await (await user.exportItem("Read as an article")).evaluate((link) => link.href);
   assert.ok((await fetch(article)).ok, article);
   await user.leave();
 }

@@ -54,8 +54,8 @@ async function outside(browser) {
   const dialog = visitor.page.locator("#share");
   await dialog.getByRole("status").getByText(/only works on this machine/).waitFor();
   assert.ok(!(await dialog.innerHTML()).includes(new URL(base).host), "it leads to this machine");
-  await dialog.getByRole("tab", { name: "Files" }).click();
-  await dialog.getByText("Save script").waitFor();
+  await (await visitor.exportItem("Save script")).waitFor();
+  await visitor.page.keyboard.press("Escape");
   await visitor.page.keyboard.press("Escape");
 
   // Whoever looks at the past finds no member at home; the present has them again.

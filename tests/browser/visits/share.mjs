@@ -94,11 +94,10 @@ async function frozen(browser, base) {
 async function takenAway(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await shared(visitor);
-  await visitor.share("Files");
-  const dialog = visitor.page.getByRole("dialog", { name: "Share this session" });
+  await visitor.share();
   const saved = async (name, file) => {
     const download = visitor.page.waitForEvent("download");
-    await dialog.getByRole("link", { name }).click();
+    await visitor.chooseExport(name);
     assert.equal((await download).suggestedFilename(), file);
     return readFileSync(await (await download).path());
   };

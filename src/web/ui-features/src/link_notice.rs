@@ -195,6 +195,15 @@ pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
     let shown = shown || question_text.is_some();
     // Presentation mode hides a purely informational notice, except for its question.
     let is_informational = !is_error && !is_loading && file_picker.is_none();
+    let is_plain = !matches!(
+        host.open_status(),
+        OpenStatus::Opened(ReplayOutcome::Unfinished(_) | ReplayOutcome::StoppedAtLine(_))
+    );
+    let fits_header = is_plain
+        && !is_error
+        && file_picker.is_none()
+        && question_text.is_none()
+        && host.earlier_release_notice().is_none();
     let switch_label = switch_session_label(host, strings);
     let strings = strings.share();
     // Announce only that the session is loading, not every percentage.
@@ -211,7 +220,7 @@ pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
         .join(" ");
     html! {
         <div class="notice-bar" data-shown={shown.to_string()} data-alarm={is_error.to_string()}
-            data-calm={is_informational.to_string()}>
+            data-in-header={fits_header.then_some("true")} data-calm={is_informational.to_string()}>
             <div role="status" aria-live="off">
                 <Announcement first={true} text={announcement} />
                 if let Some(question_text) = question_text {

@@ -41,7 +41,9 @@ fn status_message(host: &Host, strings: &SavedSessionStrings) -> Option<String> 
             ..
         } => strings.differs.to_owned(),
         RestoreStatus::Restored { others, .. } => {
-            (others > 0 && host.page().is_none()).then(|| (strings.others)(others))?
+            // A foreign session has its own notice, which says that the user's work is saved.
+            let is_wanted = others > 0 && host.page().is_none() && !host.is_foreign_session();
+            is_wanted.then(|| (strings.others)(others))?
         }
         RestoreStatus::StorageFull => strings.storage_full.to_owned(),
         RestoreStatus::Damaged { .. } => strings.damaged.to_owned(),
@@ -78,6 +80,7 @@ pub fn render_restore_notice(host: &Host, words: &'static Strings) -> Html {
     let button = |label: &'static str, action| labeled_button(label.to_owned(), action);
     html! {
         <div class="notice-bar" data-testid="kept" data-shown={is_shown.to_string()}
+            data-in-header={matches!(status, RestoreStatus::Restoring { .. } | RestoreStatus::Restored { outcome: ReplayOutcome::Identical, .. }).then_some("true")}
             data-quiet={matches!(status, RestoreStatus::Restored { .. }).to_string()}>
             <p role="status" aria-live="off">{ text }<Announcement first={true} text={announcement} /></p>
             if is_shown {

@@ -386,7 +386,12 @@ pub fn download_bytes_on_click(event: &MouseEvent, bytes: &[u8]) {
     let text = STANDARD.encode(bytes);
     // With `text/plain`, phones append `.txt` to a name such as `a.homework`.
     let url = format!("data:application/octet-stream;base64,{text}");
-    let link = event.target().map_or(JsValue::NULL, JsValue::from);
+    // The click may be on an element inside the link, such as a menu item's label.
+    let target = event
+        .target()
+        .and_then(|target| target.dyn_into::<web_sys::Element>().ok());
+    let link = target.and_then(|target| target.closest("a").ok()?);
+    let link = link.map_or(JsValue::NULL, JsValue::from);
     // If the URL can't be set, nothing is downloaded.
     drop(js_sys::Reflect::set(&link, &"href".into(), &url.into()));
 }

@@ -7,7 +7,7 @@ use super::link::{Assignment, LinkError, LinkOptions, assignment_link};
 use crate::{i18n::FeatureStrings as _, share};
 use session::play::LessonSource;
 use ui_base::{
-    components::{Button, Dialog, Field, Notice, Tone, Variant},
+    components::{Button, Dialog, Field, Notice, Size, Target, Tone, Variant},
     drawing::prose::render_prose,
     i18n::Strings,
     platform::{announce, clipboard},
@@ -19,6 +19,10 @@ const DIALOG_ID: &str = "assign";
 pub(crate) struct Props {
     pub words: &'static Strings,
     pub assignment: Assignment,
+    #[prop_or_default]
+    pub variant: Variant,
+    #[prop_or_default]
+    pub size: Size,
 }
 
 /// The button that assigns a lesson as homework, and its dialog.
@@ -97,9 +101,9 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
     };
     html! {
         <>
-            <button type="button" class="button button--quiet button--small assign" popovertarget={DIALOG_ID} onclick={choose.reform(|_| LinkOptions::default())}>
+            <Button variant={props.variant} size={props.size} target={Target::Dialog(DIALOG_ID)} onclick={choose.reform(|_| LinkOptions::default())}>
                 { strings.assign }
-            </button>
+            </Button>
             <Dialog id={DIALOG_ID} title={strings.assign} words={props.words}>
                 <p>{ strings.assign_about }</p>
                 { render_task_choice(props, *options, &choose) }

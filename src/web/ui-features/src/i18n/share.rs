@@ -28,26 +28,10 @@ ui_base::texts! {
         },
         |count| format!("包含另外 {count} 个分支，其中有你回退掉的命令");
 
-    /// The dialog's tabs, and the name of their list.
-    tabs: [&'static str; 4] = ["Link", "Picture", "Files", "Lesson"], ["链接", "图片", "文件", "课程"];
-    tab_list: &'static str = "Ways to share", "分享方式";
-
     link_note: &'static str =
         "Anyone with the link gets their own copy of this cluster, paused at this moment.",
         "打开链接的人会得到此集群的一份副本，暂停在当前时刻。";
-    picture_note: &'static str =
-        "Save the store or the cluster as SVG or PNG, for a slide or a post.",
-        "把存储或集群保存为 SVG 或 PNG 图片，用于幻灯片或文章。";
-    script_note: &'static str =
-        "A script holds the same session as the link, at any length. To open it, drop it onto \
-         etcdscope.",
-        "脚本与链接包含同一个会话，且没有长度限制。把它拖到 etcdscope 页面上即可打开。";
-    lesson_links_note: &'static str =
-        "Share the lesson itself, without your commands.",
-        "只分享课程本身，不包含你输入的命令。";
-    make_lesson_note: &'static str =
-        "Draft a lesson from your commands, and add your own text in the editor.",
-        "用你的命令生成课程草稿，再到编辑器中补充讲解。";
+    script_note: &'static str = "to drop on etcdscope", "可拖入 etcdscope";
 
     /// The label of the link field.
     link: &'static str = "Link", "链接";
@@ -265,13 +249,11 @@ ui_base::texts! {
          file.",
         "无法下载 etcdscope.html：网络不可用，或此站点未提供该文件。";
 
-    export_heading: &'static str = "Export", "导出";
-
-    export_note: &'static str =
-        "To recreate this session's keys and revisions on a real etcd, run the shell script or Go \
-         program against an empty cluster. Or load the snapshot with etcdutl snapshot restore.",
-        "Shell 脚本和 Go 程序可在真实的空 etcd 上重建此会话的 key 和 revision。快照可用 etcdutl \
-         snapshot restore 恢复。";
+    export_menu: &'static str = "Export", "导出";
+    copy_console: &'static str = "Copy the console", "复制控制台内容";
+    console_copied: &'static str = "Commands and output copied.", "命令和输出已复制。";
+    /// The note beside an export that recreates the session's keys and revisions.
+    for_real_etcd: &'static str = "for a real etcd", "用于真实的 etcd";
 
     shell_script: &'static str = "Shell script", "Shell 脚本";
 

@@ -1,15 +1,20 @@
 //! Says which screen is shown, and keeps the URL in step with it. The answer comes from the host alone, so
 //! the URL never waits for a render.
 
+use yew::prelude::*;
+
 use super::{challenge, lecture::shared_lecture};
 use crate::{
-    homework::{Answers, with_assignment_id},
+    homework::{Answers, AssignButton, Assignment, with_assignment_id},
     share::SharedView,
     tab::{self, Tab},
 };
 use article::ArticleChecker;
 use session::play::LessonSource;
-use ui_base::platform::route::{Mode, Screen};
+use ui_base::{
+    i18n::Strings,
+    platform::route::{Mode, Screen},
+};
 use ui_host::host::{Host, Session};
 
 /// Returns the screen that is shown or, while a URL is being opened, the one that it names.
@@ -58,6 +63,23 @@ pub fn shared_view(host: &Host) -> Option<SharedView> {
         }
         screen => shared_lecture(&screen).unwrap_or(SharedView::Page(screen)),
     })
+}
+
+/// Renders the teacher's button if the screen is a lesson or a puzzle, and not homework already.
+pub fn render_assign_button(host: &Host, words: &'static Strings) -> Html {
+    html! { if let Some(assignment) = assignment(host) { <AssignButton {words} {assignment} /> } }
+}
+
+fn assignment(host: &Host) -> Option<Assignment> {
+    match &current(host) {
+        Screen::Puzzle(name) => super::puzzle::open_assignment(name),
+        Screen::Lesson { .. } | Screen::Custom => {
+            let source = host.read(Session::lesson)?;
+            let lesson = super::library::cached(&source).filter(|lesson| !lesson.has_stages())?;
+            Some(Assignment::Lesson(source, lesson))
+        }
+        _ => None,
+    }
 }
 
 /// Returns the screen that the active session has while no page covers it.

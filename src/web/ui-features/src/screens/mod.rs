@@ -33,7 +33,9 @@ use crate::{
     article::open_dialog::OpenArticleDialog, class::GradeBookPage,
     glossary_popover::GlossaryPopover, i18n::FeatureStrings as _,
 };
-pub use current::{current, current_tab, highlighted_tab, shared_view, update_url};
+pub use current::{
+    current, current_tab, highlighted_tab, render_assign_button, shared_view, update_url,
+};
 pub use files::open_file;
 pub use frame::PageTitle;
 use frame::{Context, Frame};

@@ -6,9 +6,8 @@
 
 mod class;
 mod contents;
-mod downloads;
+mod export_menu;
 mod files;
-mod lesson_links;
 mod offline;
 mod panel;
 mod report;

@@ -1,5 +1,5 @@
-//! The Share button and its dialog, which offers the session as a link or a script. Everything in
-//! the dialog reflects the moment when it was opened, although the simulation keeps running.
+//! The Share button and its dialog, which has the link, a picture and the *Export* menu. Everything in
+//! the dialog reflects the moment when it was opened.
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -7,20 +7,20 @@ use yew::prelude::*;
 use super::{
     class::{ClassroomOptions, QrCodeButton},
     contents::render_contents,
-    downloads, files,
-    lesson_links::render_lesson_links,
+    export_menu::ExportMenu,
+    files,
     shared_session::SharedSession,
     view::SharedView,
 };
-use crate::{i18n::FeatureStrings as _, save_picture, share_url};
+use crate::{i18n::FeatureStrings as _, save_picture::PicturePreview, share_url};
 use ui_base::{
-    components::{Button, Dialog, Field, IconButton, Tabs, Target, Variant},
+    components::{Button, Dialog, Field, IconButton, Target, Variant},
     drawing::{formatting::format_clock_time, icon::Glyph},
     i18n::Strings,
     platform::{
         announce::Announcement,
         browser,
-        clipboard::{self, PendingCopy},
+        clipboard::PendingCopy,
         route::{Route, Screen, history},
     },
 };
@@ -28,7 +28,7 @@ use ui_cluster::i18n::ClusterStrings as _;
 use ui_host::host::{Host, Session, links::link_question};
 
 /// The DOM ID of the dialog, which the Share button uses as its `popovertarget`.
-const ID: &str = "share";
+pub(super) const ID: &str = "share";
 
 /// The DOM ID of the text field that shows the link.
 const LINK_FIELD_ID: &str = "share-link";
@@ -86,6 +86,8 @@ pub struct Props {
     pub view: SharedView,
     /// Returns the screen, which changes with a lesson's step while `view` does not.
     pub current_screen: Callback<(), Screen>,
+    /// Renders *Assign as homework*, if the screen can be assigned.
+    pub render_assign_button: Callback<(), Html>,
     /// Opens the lesson editor with a draft of this session.
     pub on_make_lesson: Callback<MouseEvent>,
 }
@@ -114,7 +116,11 @@ fn summarize_session(session: &Session, strings: &'static Strings) -> String {
 
 /// Returns `success_message` if the text was copied. Otherwise, selects the link field and returns
 /// instructions for copying manually.
-fn report_copy(is_copied: bool, success_message: &str, strings: &'static Strings) -> String {
+pub(super) fn report_copy(
+    is_copied: bool,
+    success_message: &str,
+    strings: &'static Strings,
+) -> String {
     if is_copied {
         return success_message.to_owned();
     }
@@ -177,7 +183,7 @@ async fn copy_link(state: &DialogState, pending: PendingCopy, strings: &'static 
 /// The Share button, together with the dialog that it opens.
 #[component]
 pub fn ShareButton(props: &Props) -> Html {
-    let (state, tab) = (use_state_eq(DialogState::default), use_state_eq(|| 0));
+    let state = use_state_eq(DialogState::default);
     let (host, strings) = (&props.host, props.words);
     let regenerate = {
         let (host, state) = (host.clone(), state.setter());
@@ -188,9 +194,8 @@ pub fn ShareButton(props: &Props) -> Html {
     };
     let onclick = {
         let (host, state, regenerate) = (host.clone(), state.setter(), regenerate.clone());
-        let (view, tab) = (props.view.clone(), tab.setter());
+        let view = props.view.clone();
         Callback::from(move |_: MouseEvent| {
-            tab.set(0);
             state.set(DialogState::default());
             regenerate.emit(SharedSession::new(
                 &host,
@@ -203,55 +208,44 @@ pub fn ShareButton(props: &Props) -> Html {
         .shared
         .as_ref()
         .is_some_and(|shared| shared.view.is_page());
-    let shared = state.shared.as_ref();
-    let contents = [
-        Some(render_link_tab(props, &state, &regenerate)),
-        shared.and_then(|_| render_picture_tab(props)),
-        shared
-            .filter(|_| !is_page)
-            .map(|shared| render_files_tab(shared, &state, &regenerate, strings)),
-        shared
-            .filter(|_| !is_page)
-            .and_then(|_| render_lesson_tab(props, &state)),
-    ];
-    let (options, contents): (Vec<String>, Vec<Html>) =
-        (strings.share().tabs.into_iter().zip(contents))
-            .filter_map(|(name, content)| Some((name.to_owned(), content?)))
-            .unzip();
-    let selected = (*tab).min(options.len() - 1);
-    let onselect = {
-        let on_status = make_status_setter(&state);
-        move |index| {
-            on_status.emit(String::new());
-            tab.set(index);
-        }
-    };
     html! {
         <>
             { render_button(onclick, strings.share().share) }
             <Dialog id={ID} title={if is_page { strings.share().page_title } else { strings.share().title }} words={strings}>
-                <Tabs label={strings.share().tab_list} {options} {selected} {onselect} />
-                <div class="share stack" role="tabpanel">{ contents[selected].clone() }</div>
-                <p role="status" aria-live="off">
-                    { &state.status }<Announcement text={state.status.clone()} count={state.status_count} />
-                </p>
+                <div class="share">
+                    if let Some(shared) = &state.shared { { render_link(props, shared, &state, &regenerate) } }
+                </div>
+                <div class="share__foot">
+                    if let Some(shared) = &state.shared { { render_actions(props, shared, &state) } }
+                    <p role="status" aria-live="off">
+                        { &state.status }<Announcement text={state.status.clone()} count={state.status_count} />
+                    </p>
+                </div>
             </Dialog>
         </>
     }
 }
 
-fn render_link_tab(
+/// Renders the link, what it holds, and the picture.
+fn render_link(
     props: &Props,
+    shared: &SharedSession,
     state: &UseStateHandle<DialogState>,
     regenerate: &Callback<SharedSession>,
 ) -> Html {
     let (host, strings, link) = (&props.host, props.words, state.link.clone());
-    let Some(shared) = &state.shared else {
-        return Html::default();
-    };
     let field = render_link_field(host, state, strings);
+    // A puzzle does not show the user's own session.
+    let picture = html! {
+        if !matches!(props.view, SharedView::Page(Screen::Puzzle(_))) { <PicturePreview host={host.clone()} words={strings} dialog={ID} /> }
+    };
     if shared.view.is_page() {
-        return html! { <><p>{ &state.summary }</p>{ render_contents(&state.contents, strings) }{ field }if !link.is_empty() { <QrCodeButton words={strings} {link} /> }</> };
+        return html! {
+            <>
+                <p>{ &state.summary }</p>{ render_contents(&state.contents, strings) }{ field }{ picture }
+                if !link.is_empty() { <QrCodeButton words={strings} {link} /> }
+            </>
+        };
     }
     let is_usable = state.has_usable_link();
     let note = match share_url::is_local(&link) {
@@ -262,15 +256,21 @@ fn render_link_tab(
         <>
             if is_usable { <p>{ note }</p> }
             { field }
-            <p class={is_usable.then_some("text-caption")}>{ &state.summary }{ " " }{ link_length_message(link.len(), strings) }</p>
-            { render_contents(&state.contents, strings) }
-            { render_contents_checkboxes(shared, regenerate, strings) }
-            if is_usable {
-                <details>
-                    <summary class="text-caption">{ strings.share().show_script }</summary>
-                    <Field><textarea rows="6" readonly={true} lang="en" aria-label={strings.share().script_text} value={state.script.clone()} /></Field>
-                </details>
-            }
+            <div class="share__contents">
+                { picture }
+                <div class="stack">
+                    <p class={is_usable.then_some("text-caption")}>{ &state.summary }{ " " }{ link_length_message(link.len(), strings) }</p>
+                    { render_contents(&state.contents, strings) }
+                    { render_branches_checkbox(shared, regenerate, strings) }
+                    { files::render_embed_files_checkbox(shared, regenerate, strings) }
+                    if is_usable {
+                        <details>
+                            <summary class="text-caption">{ strings.share().show_script }</summary>
+                            <Field><textarea rows="6" readonly={true} lang="en" aria-label={strings.share().script_text} value={state.script.clone()} /></Field>
+                        </details>
+                    }
+                </div>
+            </div>
             if !link.is_empty() {
                 <ClassroomOptions host={host.clone()} words={strings} {link}
                     remake={make_link_refresh_callback(regenerate.clone(), shared)}
@@ -280,56 +280,26 @@ fn render_link_tab(
     }
 }
 
-/// Returns `None` for a puzzle, which does not show the user's own session.
-fn render_picture_tab(props: &Props) -> Option<Html> {
-    let strings = props.words;
-    (!matches!(props.view, SharedView::Page(Screen::Puzzle(_)))).then(|| html! {
-        <>
-            <p>{ strings.share().picture_note }</p>
-            <Button target={Target::Close(ID)} onclick={save_picture::open_dialog_handler(&props.host)}>{ strings.menu.save_picture }</Button>
-            <p>{ ui_base::manual::link("embedding.md", strings.menu.embedding_guide, strings) }</p>
-        </>
-    })
-}
-
-fn render_files_tab(
+/// Renders the *Export* menu, and *Assign as homework* for a lesson or a puzzle.
+fn render_actions(
+    props: &Props,
     shared: &SharedSession,
     state: &UseStateHandle<DialogState>,
-    regenerate: &Callback<SharedSession>,
-    strings: &'static Strings,
 ) -> Html {
+    let (screen, words) = (props.current_screen.emit(()), props.words);
+    let menu = ExportMenu {
+        shared,
+        screen,
+        words,
+        on_status: make_status_setter(state),
+        on_make_lesson: props.on_make_lesson.clone(),
+    };
     html! {
         <>
-            <p>{ strings.share().script_note }</p>
-            { render_contents(&state.contents, strings) }
-            { render_contents_checkboxes(shared, regenerate, strings) }
-            { render_script_buttons(shared, state, strings) }
-            { downloads::render_export_links(shared, strings, &make_status_setter(state)) }
+            if !shared.view.is_page() { { menu.render() } }
+            { props.render_assign_button.emit(()) }
         </>
     }
-}
-
-/// Returns `None` unless a lesson of the course is open, or the playground has commands to make one from.
-fn render_lesson_tab(props: &Props, state: &UseStateHandle<DialogState>) -> Option<Html> {
-    let (screen, strings) = (props.current_screen.emit(()), props.words);
-    if screen != Screen::Playground {
-        return render_lesson_links(screen, &make_status_setter(state), strings);
-    }
-    (props.host.input_count() > 0).then(|| html! {
-        <>
-            <p>{ strings.share().make_lesson_note }</p>
-            <Button target={Target::Close(ID)} onclick={props.on_make_lesson.clone()}>{ strings.editor().from_session }</Button>
-        </>
-    })
-}
-
-/// Renders the checkboxes that decide what the link and the script contain.
-fn render_contents_checkboxes(
-    shared: &SharedSession,
-    regenerate: &Callback<SharedSession>,
-    strings: &'static Strings,
-) -> Html {
-    html! { <>{ render_branches_checkbox(shared, regenerate, strings) }{ files::render_embed_files_checkbox(shared, regenerate, strings) }</> }
 }
 
 fn render_button(onclick: Callback<MouseEvent>, title: &'static str) -> Html {
@@ -421,34 +391,6 @@ fn render_link_field(
             </Field>
             <Button variant={Variant::Primary} {onclick}>
                 { strings.share().copy }
-            </Button>
-        </div>
-    }
-}
-
-/// Renders the buttons that copy the session as a script or save it to a file.
-fn render_script_buttons(
-    shared: &SharedSession,
-    state: &UseStateHandle<DialogState>,
-    strings: &'static Strings,
-) -> Html {
-    let (to_copy, dialog) = (shared.clone(), state.clone());
-    let onclick = Callback::from(move |_: MouseEvent| {
-        let state = dialog.clone();
-        clipboard::copy(to_copy.readable_script(), move |is_copied| {
-            let status = report_copy(is_copied, strings.share().script_copied, strings);
-            state.set(state.with_status(status));
-        });
-    });
-    let to_save = shared.clone();
-    let save = Callback::from(move |event: MouseEvent| {
-        browser::download_text_on_click(&event, &to_save.readable_script());
-    });
-    html! {
-        <div class="inline inline--wrap">
-            <Button {onclick}>{ strings.share().script }</Button>
-            <Button target={Target::generated_file("etcdscope.txt")} onclick={save}>
-                { strings.share().save }
             </Button>
         </div>
     }

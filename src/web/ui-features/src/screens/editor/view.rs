@@ -192,7 +192,7 @@ fn LinkButtons(
     });
     html! {
         <>
-            <AssignButton words={*words} assignment={(*assignment).clone()} />
+            <AssignButton variant={Variant::Quiet} size={Size::Small} words={*words} assignment={(*assignment).clone()} />
             if let Some(text) = (*link).clone() { <CopyButton words={*words} label={words.editor().copy_link} {text} /> }
         </>
     }

@@ -140,7 +140,6 @@ fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
                 if props.is_editable {
                     <IconButton icon={Glyph::Pen} label={strings.edit_own} onclick={props.on_click(LessonAction::EditOpenLesson)} />
                 }
-                { props.render_assign_button() }
             </div>
         </>
     };

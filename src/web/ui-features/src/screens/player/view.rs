@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::{actions::LessonAction, question::answer_feedback, step::render_step_player};
 use crate::{
     guide,
-    homework::{Answers, AssignButton, Assignment, HomeworkBar},
+    homework::{Answers, HomeworkBar},
     i18n::FeatureStrings as _,
     screens::{
         frame::{Context, PageTitle, render_announcement},
@@ -165,14 +165,6 @@ impl Props {
         let on_discard = self.on_click(LessonAction::RestartLesson);
         Some(
             html! { <HomeworkBar key="homework" next_student={crate::screens::NEXT_STUDENT} words={self.words} host={self.host.clone()} {lesson} {answers} {on_discard} /> },
-        )
-    }
-
-    /// Renders the teacher's button, unless the open lesson is already homework.
-    pub(super) fn render_assign_button(&self) -> Option<Html> {
-        let source = self.homework.is_none().then(|| self.source.clone())?;
-        Some(
-            html! { <AssignButton words={self.words} assignment={Assignment::Lesson(source, self.lesson.clone())} /> },
         )
     }
 }

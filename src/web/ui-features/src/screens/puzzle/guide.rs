@@ -6,7 +6,7 @@ use super::{
     classroom::Purpose,
     level::LevelScreen,
     level_label,
-    links::{CopyButton, assignment, render_link, share_url},
+    links::{CopyButton, render_link, share_url},
     map::render_stars,
     position_in_chapter,
     state::{PuzzleAction, View},
@@ -14,7 +14,6 @@ use super::{
 };
 use crate::{
     guide::{Foot, Top, render_goal, render_hints, render_tool},
-    homework::AssignButton,
     i18n::FeatureStrings as _,
     narration::render_event,
 };
@@ -64,9 +63,6 @@ impl LevelScreen<'_> {
                 <>
                     if related.is_none() {
                         <CopyButton words={self.words} label={strings.copy_level} text={share_url(&lesson.name, None)} />
-                    }
-                    if self.purpose == Purpose::Practice {
-                        <div class="player-tools"><AssignButton words={self.words} assignment={assignment(&lesson.name)} /></div>
                     }
                     { render_stars(self.state.record.stars(), self.words) }
                 </>

@@ -93,9 +93,12 @@ pub(super) fn share_url(name: &str, attached: Option<(Param, &str)>) -> String {
     url_with_text(&route, custom_text(name).as_deref())
 }
 
-pub(super) fn assignment(name: &str) -> Assignment {
+/// Returns the puzzle with this name as an assignment, unless it is open as homework. The map has an empty name.
+pub(crate) fn open_assignment(name: &str) -> Option<Assignment> {
+    use super::classroom::Purpose;
     let built_in = || LessonSource::Course(name.to_owned());
-    Assignment::Puzzle(custom_text(name).map_or_else(built_in, LessonSource::Own))
+    (!name.is_empty() && !matches!(Purpose::current(name), Purpose::Homework(_)))
+        .then(|| Assignment::Puzzle(custom_text(name).map_or_else(built_in, LessonSource::Own)))
 }
 
 pub(crate) fn custom_assignment(text: &str) -> Assignment {

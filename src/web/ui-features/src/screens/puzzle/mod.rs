@@ -32,7 +32,8 @@ use lesson::{
     puzzle::{Chapter, LEVELS, level_text},
 };
 pub(crate) use links::{
-    CopyButton, custom_assignment, custom_link, open_custom, render_link_from_lesson,
+    CopyButton, custom_assignment, custom_link, open_assignment, open_custom,
+    render_link_from_lesson,
 };
 pub(crate) use record::{export_progress, import_progress, is_blank_record, reset_progress};
 use session::play::puzzle::{Game, Variant};

@@ -76,6 +76,9 @@ pub(super) fn Header(props: &Props) -> Html {
     let (words, language) = (prefs.language.strings(), prefs.language.toggled());
     let screen_host = host.clone();
     let current_screen = Callback::from(move |()| screens::current(&screen_host));
+    let assign_host = host.clone();
+    let render_assign_button =
+        Callback::from(move |()| screens::render_assign_button(&assign_host, words));
     let editor_host = host.clone();
     let on_make_lesson =
         Callback::from(move |_| screens::open(&editor_host, Screen::Editor { from_session: true }));
@@ -111,7 +114,7 @@ pub(super) fn Header(props: &Props) -> Html {
                     <Button act="present" onclick={presentation::toggle_handler(host)}>{ words.teaching().stop_presenting }</Button>
                 </span>
             }
-            if let Some(view) = props.shared_view.clone() { <ShareButton host={host.clone()} {words} {view} {current_screen} {on_make_lesson} /> }
+            if let Some(view) = props.shared_view.clone() { <ShareButton host={host.clone()} {words} {view} {current_screen} {render_assign_button} {on_make_lesson} /> }
             <Button variant={Variant::Quiet} act="language" lang={language.tag()}
                 onclick={props.on_prefs.reform(move |_| Prefs { language, ..prefs })}>{ words.learn().other_language }</Button>
             <span class="desktop-only">
