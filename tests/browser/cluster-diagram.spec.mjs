@@ -48,6 +48,22 @@ test("diagram: a watch that has ended keeps its row until it is started again or
   await user.leave();
 });
 
+test("diagram: every fault can be reached without Messages", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&mode=playground", reducedMotion: "reduce" });
+  const item = (name) => user.page.getByRole("menuitem", { name });
+  await user.page.locator('[data-link="0-1"] .learn-link-target').click();
+  await item("Delay, loss, one direction…").click();
+  await user.page.getByRole("menuitemradio", { name: "200ms" }).click();
+  await expect(user.page.locator(".link-label")).toHaveText("+200ms");
+  await user.button("Repair everything").click();
+  await expect(user.page.locator(".link-label")).toHaveCount(0);
+  await user.byTestId("node-infra3").hover();
+  await user.button("infra3 actions").click();
+  await item(/^Power/).click();
+  await user.health("quorum", /2\/3/);
+  await user.leave();
+});
+
 test("diagram: Kill the leader stays under the pointer, and Repair everything undoes it", async ({
   browser,
   appUrl,

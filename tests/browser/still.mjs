@@ -48,7 +48,7 @@ function places() {
     // What shows time moves with it.
     if (!seen || element.closest(".time-label, .time-bar__marks, .unseen, [role=status]")) continue;
     // The drawings are scaled from the nearest prerendered size.
-    if (element.closest(".store svg, .learn-cluster svg, .scene, .log")) continue;
+    if (element.closest(".store svg, .learn-cluster svg, .log")) continue;
     const region = element.closest("[aria-label]")?.getAttribute("aria-label");
     const name = [region, element.localName, element.getAttribute("class"), element.textContent].join(" ");
     const nth = Object.keys(found).filter((it) => it.startsWith(`${name} #`)).length;

@@ -85,6 +85,11 @@ export class Visitor {
     await this.page.locator("#shell-menu").getByText(name, { exact: true }).click();
   }
 
+  /** The button that opens a member's menu. It is in view with Messages on. */
+  memberMenuButton(name) {
+    return this.page.locator(`[data-testid="node-${name}"] + .member-menu`);
+  }
+
   async share() {
     await this.page.locator("[popovertarget=share]:not([popovertargetaction=hide]):visible").click();
   }

@@ -112,7 +112,7 @@ async function killAndBack(page, base) {
   await enter(page, `${base}?mode=workbench&lang=en`);
   const leads = () => document.querySelector('[data-testid="health-leader"]').textContent.trim();
   const first = await page.run(leads);
-  await page.click(`[data-testid="node-${first}"]`);
+  await page.click(`[data-testid="node-${first}"] + .member-menu`);
   await page.click('[role="menuitem"]', "Kill");
   const next = await page.until(async (first) => {
     const now = (await (await window.etcdscopeReady).state()).leader;

@@ -29,7 +29,7 @@ const STATES = [
     await api(visitor.page).seek();
     await visitor.page.locator(".time-bar[data-past=false]").waitFor();
     await visitor.pause();
-    await visitor.byTestId("node-infra2").click();
+    await visitor.memberMenuButton("infra2").click();
     await visitor.page.getByRole("menu").waitFor();
   }],
   ["error", async (visitor) => {

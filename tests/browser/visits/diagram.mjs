@@ -20,7 +20,7 @@ export function findLayoutProblems(svg) {
   const intersect = (a, b) =>
     a.left + 1 < b.right && b.left + 1 < a.right && a.top + 4 < b.bottom && b.top + 4 < a.bottom;
   const members = find(".learn-member .learn-shape");
-  const outside = find(".member-label text, .learn-below text");
+  const outside = find(".learn-below text");
   const labels = [...outside, ...find(".learn-member text")];
   const problems = [];
   for (const [index, { name, box }] of members.entries()) {
@@ -68,7 +68,7 @@ async function checkClusterSizes(browser, base, mode, sizes) {
   const found = [];
   for (const members of sizes) {
     await page.goto(`${base}?mode=${mode}&members=${members}`);
-    const svg = page.locator(".scene, .learn-cluster > div > svg");
+    const svg = page.locator(".learn-cluster > div > svg");
     await svg.locator(`[data-member="${members - 1}"]`).waitFor();
     await apiReady(page);
     await api(page).exec("etcdctl put color blue");

@@ -23,7 +23,7 @@ async function anotherLeader(visitor, dead) {
 async function byMenu(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const leader = await visitor.health("leader", /^infra\d$/);
-  await visitor.byTestId(`node-${leader}`).click();
+  await visitor.memberMenuButton(leader).click();
   const menu = visitor.page.getByRole("menu", { name: visitor.names.actions(leader) });
   await menu.getByRole("menuitem", { name: visitor.names.kill }).click();
   await anotherLeader(visitor, leader);

@@ -131,27 +131,27 @@ async function menus(browser, base) {
     "the focus did not come back",
   );
   // By mouse: it comes back to the prompt, whatever was chosen.
-  await member.click();
+  await visitor.memberMenuButton("infra2").click();
   await within(menu);
   await page.keyboard.press("Escape");
   await menu.waitFor({ state: "detached" });
   await keyboardIsPrompts(visitor, "a menu that was closed");
-  await member.click();
+  await visitor.memberMenuButton("infra2").click();
   await menu.getByRole("menuitem", { name: /^Clock and disk/ }).click();
   const machine = page.getByRole("menu", { name: /infra2/ });
   await within(machine);
   await page.keyboard.press("Escape");
   await keyboardIsPrompts(visitor, "the menu behind it");
-  await member.click();
+  await visitor.memberMenuButton("infra2").click();
   await clicked(visitor, menu.getByRole("menuitem", { name: "Kill" }), "a kill");
   await visitor.health("quorum", /2\/3$/);
   // By keys: it comes back to the member.
   await member.focus();
-  await page.keyboard.press("Enter");
+  await page.keyboard.press("m");
   await within(menu);
   await page.keyboard.press("Escape");
   await has(member);
-  await page.keyboard.press("Enter");
+  await page.keyboard.press("m");
   await within(menu);
   await menu.getByRole("menuitem", { name: "Restart" }).press("Enter");
   await has(member);
@@ -222,7 +222,7 @@ async function reach(browser, base) {
   const wanted = await page.evaluate(() => {
     const all = document.querySelectorAll(
       "button:not([popover] *, .unseen, .entry__what-if[data-quiet]), summary, select, textarea, a[href]:not([popover] *), [role=slider], " +
-      ".member-hit, .link, .wall, .scene .message",
+      ".scene :is(.learn-member, .learn-link, .message)",
     );
     const shown = [...all].filter(
       (it) => it.getBoundingClientRect().width > 0 && it.checkVisibility(),
@@ -287,13 +287,11 @@ async function members(browser, base) {
   for (const name of ["infra2", "infra3"]) {
     await page.keyboard.press("ArrowRight");
     assert.match(await focused(visitor), new RegExp(`^${name}`));
-    await page.keyboard.press("Enter");
+    await page.keyboard.press("m");
     await page.getByRole("menu", { name: `${name} actions` }).waitFor();
     await page.keyboard.press("Escape");
     await page.getByRole("menu", { name: `${name} actions` }).waitFor({ state: "detached" });
   }
-  await page.keyboard.press("Home");
-  assert.match(await focused(visitor), /^infra1/);
   await visitor.leave();
 }
 

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 
 import { Visitor } from "../visitor.mjs";
 
-const cuts = (visitor) => visitor.page.locator('.lane[data-cut="true"]').count();
+const cuts = (visitor) => visitor.page.locator(".scene .learn-link .learn-cut").count();
 
 async function dropByKeyboard(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
@@ -20,13 +20,12 @@ async function dropByKeyboard(browser, base) {
     await visitor.button(visitor.names.step).click();
     await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
   }
-  // Home and End walk from a member to the newest message, arrows back from it.
+  // Arrows walk from the members to the messages.
   await visitor.byTestId(`node-${leader}`).focus();
   await entry.waitFor({ state: "attached" });
-  await page.keyboard.press("End");
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute("aria-label"));
-  for (let back = 0; back < 5 && !/^MsgApp entr/.test((await focused()) ?? ""); back += 1) {
-    await page.keyboard.press("ArrowLeft");
+  for (let moves = 0; moves < 8 && !/^MsgApp entr/.test((await focused()) ?? ""); moves += 1) {
+    await page.keyboard.press("ArrowRight");
   }
   assert.match(await focused(), /^MsgApp entr/);
   const id = await page.evaluate(() => document.activeElement.dataset.testid.slice("msg-".length));
@@ -79,22 +78,21 @@ async function drawPartition(browser, base) {
   assert.equal(await cuts(visitor), 0, "Escape cancels");
   await draw();
   await page.mouse.up();
-  await visitor.until(async () => (await cuts(visitor)) === 4, "the line cut nothing");
+  await visitor.until(async () => (await cuts(visitor)) === 2, "the line cut nothing");
   const { command } = await visitor.lastAnswer();
   assert.match(command, /sim partition infra1 infra2 \/ infra3/);
-  // A press on the cut heals it.
-  const wall = await page.locator(".wall-hit").first().boundingBox();
-  await page.mouse.click(wall.x + wall.width / 2, wall.y + wall.height / 2);
-  await visitor.until(async () => (await cuts(visitor)) === 0, "the wall did not heal");
+  // A link's menu heals it.
+  await page.locator('[data-link="0-2"] .learn-cut').click();
+  await page.getByRole("menuitem", { name: "Heal this link" }).click();
+  await visitor.until(async () => (await cuts(visitor)) === 1, "the link did not heal");
   await visitor.leave();
 }
 
 async function choosePartition(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
-  const button = visitor.button("Cut links");
-  await button.focus();
-  await page.keyboard.press("Enter");
+  await page.locator('[data-link="0-1"]').press("Enter");
+  await page.getByRole("menuitem", { name: "Partition the cluster…" }).press("Enter");
   const dialog = page.getByRole("dialog", { name: "Cut links" });
   const partition = dialog.getByRole("button", { name: "Partition" });
   assert.equal(await partition.getAttribute("aria-disabled"), "true");
@@ -104,8 +102,8 @@ async function choosePartition(browser, base) {
   await dialog.getByText("infra2 infra3: keeps quorum").waitFor();
   await dialog.getByText("infra1: no quorum").waitFor();
   await partition.click();
-  await visitor.until(async () => (await cuts(visitor)) === 4, "nothing was cut");
-  await visitor.button("Heal all").click();
+  await visitor.until(async () => (await cuts(visitor)) === 2, "nothing was cut");
+  await visitor.button("Repair everything").click();
   await visitor.until(async () => (await cuts(visitor)) === 0, "nothing was healed");
   await visitor.leave();
 }
@@ -114,7 +112,7 @@ async function slowLink(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.byTestId("node-infra1").focus();
-  await page.keyboard.press("Enter");
+  await page.keyboard.press("m");
   const menu = page.getByRole("menu", { name: "infra1 actions" });
   await menu.getByRole("menuitem", { name: "Link to infra2: More…" }).click();
   const link = page.getByRole("menu", { name: "Link from infra1 to infra2" });
@@ -133,7 +131,7 @@ async function slowLink(browser, base) {
 
 export const visits = [
   ["an append dropped by keyboard is sent again and the put succeeds", dropByKeyboard],
-  ["a partition drawn with the mouse is previewed, cut, and healed by a press", drawPartition, { full: true }],
+  ["a partition drawn with the mouse is previewed, cut, and healed by its menu", drawPartition, { full: true }],
   ["a partition chosen with checkboxes", choosePartition, { full: true }],
   ["a link is slowed by its menu, and impossible faults are refused in sentences", slowLink, { full: true }],
 ];

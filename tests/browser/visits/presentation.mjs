@@ -67,7 +67,7 @@ async function fromWorkbench(browser, base) {
   const name = visitor.page.locator(".learn .learn-name", { hasText: "infra1" });
   assert.ok((await name.boundingBox()).height >= 24);
   assert.doesNotMatch(await api(visitor.page).link(), /present/);
-  await visitor.byTestId("node-infra2").click();
+  await visitor.memberMenuButton("infra2").click();
   const action = await visitor.page.getByRole("menuitem", { name: /^Kill/ }).first().boundingBox();
   assert.ok(action.y + action.height <= LARGE.height, "the member's actions are off the screen");
   await visitor.page.keyboard.press("Escape");

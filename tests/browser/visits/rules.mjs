@@ -163,7 +163,7 @@ async function decisions(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   const leader = await visitor.health("leader", /^infra\d$/);
-  await visitor.byTestId(`node-${leader}`).click();
+  await visitor.memberMenuButton(leader).click();
   const menu = visitor.page.getByRole("menu", { name: visitor.names.actions(leader) });
   await menu.getByRole("menuitem", { name: "All decisions" }).click();
   const list = visitor.page.getByRole("list", { name: "Decisions" });

@@ -49,7 +49,7 @@ async function look() {
   const high = (selector, least) => all(selector).some((it) => it.getBoundingClientRect().height >= least);
   const members = (await (await window.etcdscopeReady).state()).members.length;
   const panels = {
-    Cluster: whole(".member-hit", members) && whole(".member-name", members),
+    Cluster: whole(".learn-member .learn-shape", members) && whole(".member-name", members),
     Log: whole(".log tbody th", members) && whole(".log .log-cell", members),
     Console: whole(".prompt textarea", 1) && high(".shell", 60),
     Inspector: whole(".inspector [role=tab][aria-selected=true]", 1) && high(".instrument", 100),
@@ -88,9 +88,9 @@ async function judge(visitor, state) {
     if (ITEMS[panel]) await visitor.chooseDetails(ITEMS[panel]);
     if ((await judged(panel))[panel]) continue;
     // A frame of less than 450 px has room for a whole panel only once that is maximized.
-    const isLow = visitor.page.viewportSize().height < 450;
+    const isLow = panel !== "Cluster" && visitor.page.viewportSize().height < 450;
     const maximize = visitor.page.locator(panel === "Console" ? ".enlarge"
-      : `${{ Cluster: ".stage", Log: ".log" }[panel] ?? ".inspector"} [data-act=maximize]`);
+      : `${{ Log: ".log" }[panel] ?? ".inspector"} [data-act=maximize]`);
     if (isLow) await maximize.dispatchEvent("click");
     if (!(await judged(panel))[panel]) wrong.push(`${panel} is not whole after a tap`);
     if (isLow) await maximize.dispatchEvent("click");
@@ -166,7 +166,7 @@ async function terminal(browser, base) {
   await visitor.leave();
 }
 
-/** Seams by pointer and keyboard; the layout is kept; one panel over all others, and back. */
+/** Seams by pointer and keyboard; the layout is kept. */
 async function seams(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
@@ -188,15 +188,6 @@ async function seams(browser, base) {
   await visitor.until(async () => Math.abs((await wide()) - moved) < 2, "the next visit finds it where it was");
   await side.dblclick({ position: { x: 0, y: 80 } });
   await visitor.until(async () => Math.abs((await wide()) - first) < 2, "a double click resets it");
-  // The cluster over all others, and back with Escape.
-  const member = async () => (await visitor.byTestId("node-infra1").boundingBox()).height;
-  const small = await member();
-  await visitor.button("Maximize Cluster").click();
-  await visitor.byTestId("terminal").waitFor({ state: "hidden" });
-  assert.ok(await page.locator(".log").isVisible());
-  await visitor.until(async () => (await member()) > small, "the members have not grown", 10_000);
-  await page.keyboard.press("Escape");
-  await visitor.byTestId("terminal").waitFor();
   await visitor.leave();
 }
 
@@ -205,7 +196,7 @@ async function menu(browser, base) {
   // In a small window, the details would replace the cluster.
   const visitor = await Visitor.open(browser, base, { mode: "workbench", details: false });
   const { page } = visitor;
-  await visitor.byTestId("node-infra3").click();
+  await visitor.memberMenuButton("infra3").click();
   const menu = page.getByRole("menu", { name: "infra3 actions" });
   for (const [width, height] of [[700, 400], [390, 844], [1440, 900]]) {
     await page.setViewportSize({ width, height });
@@ -273,8 +264,7 @@ function printed(scene) {
     const [dx, dy] = [
       Math.max(text.left - x, 0, x - text.right), Math.max(text.top + 2 - y, 0, y - text.bottom + 2),
     ];
-    // The member's button is 5 units larger than its ring.
-    return Math.hypot(dx, dy) < (disc.width / 2) * 0.85;
+    return Math.hypot(dx, dy) < disc.width / 2;
   };
   const boxes = (selector) => [...scene.querySelectorAll(selector)]
     .filter((it) => getComputedStyle(it).visibility === "visible")
@@ -283,7 +273,7 @@ function printed(scene) {
   const found = (selector, over) => boxes(selector).flatMap(([name, box]) => labels
     .filter(([, text]) => text !== box && over(text, box)).map(([label]) => `${label} over ${name}`));
   return [labels.length, [
-    ...found(".member-label text", meet), ...found(".member-hit", on), ...found(".glyph[data-lost]", meet),
+    ...found(".learn-below text", meet), ...found(".learn-member .learn-shape", on), ...found(".glyph[data-lost]", meet),
   ]];
 }
 
@@ -312,35 +302,30 @@ async function labels(browser, base) {
   const moments = [];
   for (let at = start; at < put; at += 1_000) moments.push(at);
   for (let at = votes - 12_000; at < votes + 8_000; at += 1_000) moments.push(at);
-  for (const [width, height, large] of [
-    [1440, 900], [1440, 900, true], [1024, 768], [1024, 768, true], [390, 844], [390, 844, true],
-  ]) {
+  for (const [width, height] of [[1440, 900], [1024, 768], [390, 844]]) {
     await page.setViewportSize({ width, height });
-    const cluster = page.locator(".stage [data-act=maximize]");
     if (width < 720) await page.locator(".time-bar").getByText("Cluster", { exact: true }).click();
-    if (large) await cluster.click();
     let seen = 0;
     for (const at of moments) {
       await seek(at);
       await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
       const [count, found] = await page.locator(".scene").evaluate(printed);
       seen += count;
-      assert.deepEqual(found, [], `${width}×${height}${large ? ", large" : ""} at ${at} µs`);
+      assert.deepEqual(found, [], `${width}×${height} at ${at} µs`);
     }
     assert.ok(seen > 3, `${width}×${height}: ${seen} labels were seen`);
-    if (large) await cluster.click();
   }
   await visitor.leave();
 }
 
 /** Runs in the page: texts of the cluster that lie over each other or over a member, or are cut off. */
 function crowded() {
-  const panel = document.querySelector(".stage-body").getBoundingClientRect();
+  const panel = document.querySelector(".scene").getBoundingClientRect();
   const all = (selector) => [...document.querySelectorAll(`.scene ${selector}`)]
     .filter((it) => it.checkVisibility({ visibilityProperty: true })).map((it) => [it.textContent.trim(), it.getBoundingClientRect()]);
   // Letters are lower than their boxes.
   const meet = (a, b) => a.left + 2 < b.right && b.left + 2 < a.right && a.top + 4 < b.bottom && b.top + 4 < a.bottom;
-  const texts = [".member-label text", ".wall-note", ".message-label"].flatMap(all);
+  const texts = [".learn-below text", ".message-label"].flatMap(all);
   const members = all(".learn-member .learn-shape").map(([, it]) => ["a member", it]);
   const over = texts.flatMap(([name, a], nth) => [...texts.slice(nth + 1), ...members]
     .filter(([, b]) => meet(a, b)).map(([other]) => `${name} over ${other}`));
@@ -443,7 +428,7 @@ export const visits = [
   ["sizes: five members", (b, u) => everySize(b, u, [[390, 844], [1366, 768]], "&members=5"), { full: true }],
   ["sizes: a larger type", largeType, { full: true }],
   ["sizes: the terminal's rows and its first command", terminal, { full: true }],
-  ["sizes: seams, one panel large", seams],
+  ["sizes: seams", seams],
   ["sizes: a menu in a window that turns", menu, { full: true }],
   ["sizes: the article keeps its wheel", wheel, { full: true }],
   ["sizes: no line through words, no fault left out", words, { full: true }],

@@ -19,7 +19,7 @@ async function says(visitor, wanted) {
 
 /** Does something to a member by its menu. */
 async function choose(visitor, member, deed) {
-  await visitor.byTestId(`node-${member}`).click();
+  await visitor.memberMenuButton(member).click();
   const menu = visitor.page.getByRole("menu", { name: visitor.names.actions(member) });
   await menu.getByRole("menuitem", { name: deed }).click();
 }

@@ -136,11 +136,6 @@ const touch = (lang) => async (browser, base) => {
   await explains(visitor, "term", words.raftTerm);
   await page.locator(".shell").tap();
   await closed(visitor);
-  // Only the enlarged cluster has room for captions.
-  await page.locator(".stage [data-act=maximize]").tap();
-  await page.locator(".member-term").first().tap();
-  await explanation(visitor).getByText(words.raftTerm).waitFor();
-  assert.equal(await page.getByRole("menu").count(), 0, "the member's menu opened, too");
   await term(visitor, "term").tap();
   await explanation(visitor).getByRole("link").tap();
   await visitor.atStep(1);

@@ -146,13 +146,13 @@ async function forks(browser, base, lang) {
   await it.press("PageUp");
   await it.past();
   // A fault asks first; Escape lets it be, Enter does it on a branch of its own.
-  await visitor.byTestId("node-infra3").click();
+  await visitor.memberMenuButton("infra3").click();
   await page.getByRole("menuitem", { name: visitor.names.kill }).click();
   await page.locator(".console__question", { hasText: "sim kill infra3" }).waitFor();
   await it.press("Escape");
   await page.locator(".console__question").waitFor({ state: "detached" });
   await it.past();
-  await visitor.byTestId("node-infra3").click();
+  await visitor.memberMenuButton("infra3").click();
   await page.getByRole("menuitem", { name: visitor.names.kill }).click();
   await page.locator(".console__question", { hasText: "sim kill infra3" }).waitFor();
   await it.press("Enter");

@@ -20,7 +20,7 @@ const COMMON = [
 
 const OTHERS = [
   ["mode=learn", ".tour[data-stage='0']"],
-  ["mode=workbench", ".learn .stage"],
+  ["mode=workbench", ".learn [data-act=messages][aria-pressed=true]"],
   ["theme=dark", "html[data-theme=dark] .tour"],
   ["members=5", ".learn [data-testid=node-infra5]"],
   ["world=members=7+snapshot-count=10", ".learn [data-testid=node-infra7]"],

@@ -1,10 +1,13 @@
 //! Tests for what the playground's cluster picture shows.
 
 use playground_logic::Subject;
-use ui_base::command::UiCommand;
+use ui_base::{command::UiCommand, i18n::Language};
+use ui_cluster::cluster::{ClusterPicture, Props};
+use ui_host::{PanelProps, follow::SharedSelection, host::Host};
 use units::Micros;
 
 use super::{element::Element, user::User};
+use crate::ui_panels::render_component;
 
 const ALL_MEMBERS: &str = "--endpoints=127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";
 
@@ -110,6 +113,44 @@ fn a_client_whose_only_member_is_down_is_reconnecting() {
     user.run_lines(vec!["sim kill infra3".to_owned()]);
     user.wait(Micros::from_secs(1));
     assert_eq!(rows(&user), ["you", "Watching a reconnecting"]);
+}
+
+#[test]
+fn messages_adds_timers_and_moves_nothing() {
+    let user = User::in_playground();
+    user.enter("etcdctl watch a &");
+    user.enter("sim kill infra3; sim skew infra2 +2s");
+    let [plain, detailed] = [false, true].map(|shows_protocol| {
+        Element::document(render_component::<ClusterPicture>(Props {
+            pane: PanelProps {
+                host: Host::clone(&user),
+                words: Language::En.strings(),
+                follow: SharedSelection::default(),
+            },
+            staging: None,
+            is_playground: true,
+            shows_protocol,
+        }))
+    });
+    let look = |picture: &Element| {
+        let lines = [".client-thread", ".learn-wire"].map(|class| {
+            let path = |line: &Element| line.attribute("d").map(str::to_owned);
+            Vec::from_iter(picture.all(class).iter().map(path))
+        });
+        (
+            lines,
+            picture.texts(".learn-entry-text"),
+            picture.texts(".learn-client"),
+        )
+    };
+    assert_eq!(look(&detailed), look(&plain));
+    assert_eq!(
+        [&plain, &detailed].map(|picture| picture.all(".ring").len()),
+        [0, 2]
+    );
+    let member = detailed.by_test_id("node-infra2");
+    let label = member.attribute("aria-label");
+    assert_eq!(label, Some("infra2, follower, term 2, clock +2s"));
 }
 
 #[test]

@@ -1,19 +1,18 @@
-//! Tests for the cluster diagram: members, messages in flight and partitions.
-
-use std::rc::Rc;
+//! Tests for what *Messages* adds to the cluster picture: messages in flight and timers.
 
 use raft::Role;
 use session::view::{self, MessageKind, Power};
-use ui_base::{
-    drawing::geometry::{links::message_path_between, members::Layout},
-    i18n::Strings,
-};
-use ui_cluster::diagram::flight::FlightPath;
-use ui_cluster::stage::{
-    layer::{ProtocolLayer, render_layer},
-    ring,
+use ui_base::drawing::geometry::{links::message_path_between, members::Layout};
+use ui_cluster::{
+    cluster::DEFAULT_SIZE,
+    diagram::{flight::FlightPath, overlay::Overlay},
+    protocol::{
+        message::{MessageLayer, render_messages},
+        ring,
+    },
 };
 use units::{Index, Micros, NodeId, Term};
+use yew::{Callback, NodeRef};
 
 use super::{chinese_strings, count_matches, english_strings, render_html};
 
@@ -98,51 +97,36 @@ fn append_message(id: u64, from: usize, to: usize) -> view::Message {
     }
 }
 
-fn render_cluster_diagram(view: &view::Cluster, strings: &'static Strings) -> String {
-    let layout = Layout::new(view.members.len(), ui_cluster::cluster::DEFAULT_SIZE, 0.0);
-    render_html(render_layer(&ProtocolLayer {
-        view: Rc::new(view.clone()),
-        layout: Rc::new(layout),
-        strings,
-        ..ProtocolLayer::default()
-    }))
+fn draw_messages(view: &view::Cluster) -> String {
+    let layer = MessageLayer {
+        view,
+        layout: &Layout::new(view.members.len(), DEFAULT_SIZE, 0.0),
+        taken: &[],
+        strings: english_strings(),
+        followed: None,
+        is_running: false,
+        open: Overlay::Nothing,
+        on_action: &Callback::noop(),
+    };
+    render_html(render_messages(&layer, &NodeRef::default()))
 }
 
 #[test]
-fn members_are_labeled_with_role_and_term_in_both_languages() {
-    let html = render_cluster_diagram(&sample_cluster(), english_strings());
-    assert!(
-        html.contains("aria-label=\"infra1, follower, term 3\""),
-        "{html}"
-    );
-    assert!(html.contains("aria-label=\"infra2, leader, term 3\""));
-    assert_eq!(count_matches(&html, "data-testid=\"node-infra"), 3);
-    assert!(html.contains("timeout in 500 ms"));
-    assert!(html.contains("heartbeat in 92 ms"));
-    let html = render_cluster_diagram(&sample_cluster(), chinese_strings());
-    assert!(html.contains("aria-label=\"infra2，Leader，任期 3\""));
-    assert!(html.contains("500 ms 后超时"));
-}
-
-#[test]
-fn down_member_is_labeled_down_and_has_no_timer() {
+fn only_a_running_follower_counts_down_to_its_timeout() {
     let mut view = sample_cluster();
     view.members[2].power = Power::Down;
-    let html = render_cluster_diagram(&view, english_strings());
-    assert!(html.contains("aria-label=\"infra3, down, term 3\""));
-    assert_eq!(
-        count_matches(&html, "data-timer="),
-        2,
-        "a ring for each living member"
-    );
+    let timers = [0, 1, 2].map(|member| ring::describe_timer(&view, member, english_strings()));
+    assert_eq!(timers, [Some("timeout in 500 ms".to_owned()), None, None]);
+    let chinese = ring::describe_timer(&view, 0, chinese_strings());
+    assert_eq!(chinese.as_deref(), Some("500 ms 后超时"));
     assert_eq!(ring::timer_progress(&view.members[2], view.now), None);
 }
 
 #[test]
 fn message_position_follows_its_time_in_flight() {
     let view = sample_cluster();
-    let layout = Layout::new(3, ui_cluster::cluster::DEFAULT_SIZE, 0.0);
-    let html = render_cluster_diagram(&view, english_strings());
+    let layout = Layout::new(3, DEFAULT_SIZE, 0.0);
+    let html = draw_messages(&view);
     assert!(html.contains("aria-label=\"MsgApp entry 29, infra2 to infra1\""));
     assert!(html.contains("data-testid=\"msg-4127\""));
     let half = message_path_between(&layout, 1, 0).point_at(0.5);
@@ -168,97 +152,9 @@ fn many_messages_on_one_link_are_drawn_as_one_icon_with_a_count() {
         .map(|id| append_message(id, 1, 0))
         .chain([append_message(99, 1, 2)])
         .collect();
-    let html = render_cluster_diagram(&view, english_strings());
+    let html = draw_messages(&view);
     assert_eq!(count_matches(&html, "data-testid=\"msg-"), 1);
     assert!(html.contains("40 messages, infra2 to infra1"));
-}
-
-#[test]
-fn isolated_member_has_one_heal_button_for_all_its_links() {
-    let mut view = sample_cluster();
-    for link in view
-        .links
-        .iter_mut()
-        .filter(|link| link.from == 2 || link.to == 2)
-    {
-        link.cut_since = Some(Micros::from_ms(26_400));
-        link.lost = 3;
-    }
-    let html = render_cluster_diagram(&view, english_strings());
-    assert_eq!(count_matches(&html, "class=\"wall\""), 1);
-    assert!(html.contains("Partition: infra1 infra2 / infra3"), "{html}");
-    assert!(html.contains("12 messages lost since 26.400"));
-    assert_eq!(count_matches(&html, "data-quorum=\"true\""), 1);
-    assert_eq!(count_matches(&html, "data-quorum=\"false\""), 1);
-    assert_eq!(count_matches(&html, "data-cut=\"true\""), 4);
-    assert_eq!(
-        count_matches(&html, "data-link="),
-        6,
-        "each direction has its menu"
-    );
-    assert!(render_cluster_diagram(&view, chinese_strings()).contains("自 26.400 起丢失 12 条"));
-}
-
-/// Returns a five-member cluster in which the first two members are partitioned from the rest.
-fn partitioned_five_member_cluster() -> view::Cluster {
-    let mut links = healthy_links(5);
-    for link in links
-        .iter_mut()
-        .filter(|link| (link.from < 2) != (link.to < 2))
-    {
-        link.cut_since = Some(Micros::from_ms(26_400));
-        link.lost = 3;
-    }
-    let role = |nth| {
-        if nth == 3 {
-            Role::Leader
-        } else {
-            Role::Follower
-        }
-    };
-    let names = ["infra1", "infra2", "infra3", "infra4", "infra5"];
-    let members = names.iter().enumerate();
-    view::Cluster {
-        members: members
-            .map(|(nth, name)| sample_member(name, role(nth)))
-            .collect(),
-        links,
-        voters: 5,
-        ..sample_cluster()
-    }
-}
-
-#[test]
-fn five_member_partition_has_one_heal_button_and_one_caption() {
-    let html = render_cluster_diagram(&partitioned_five_member_cluster(), english_strings());
-    assert_eq!(count_matches(&html, "class=\"wall\""), 1, "{html}");
-    assert_eq!(
-        count_matches(&html, ">36 messages lost since 26.400</text>"),
-        1
-    );
-    // The groups need not be neighbors in the diagram.
-    let mut view = partitioned_five_member_cluster();
-    for link in &mut view.links {
-        let sides = [link.from, link.to].map(|member| member % 2);
-        link.cut_since = (sides[0] != sides[1]).then_some(Micros::from_ms(26_400));
-    }
-    let html = render_cluster_diagram(&view, english_strings());
-    assert_eq!(count_matches(&html, "class=\"wall-hit\""), 6);
-    assert_eq!(count_matches(&html, " lost since 26.400</text>"), 1);
-}
-
-#[test]
-fn one_way_cut_is_drawn_without_quorum_labels() {
-    let mut view = sample_cluster();
-    view.links[0].cut_since = Some(Micros::from_ms(26_400));
-    let html = render_cluster_diagram(&view, english_strings());
-    assert_eq!(count_matches(&html, "class=\"wall\""), 1);
-    assert!(html.contains("Cut: infra1 to infra2. cut since 26.400"));
-    assert_eq!(
-        count_matches(&html, "data-quorum"),
-        0,
-        "everyone still reaches everyone"
-    );
 }
 
 #[test]

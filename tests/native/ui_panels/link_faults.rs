@@ -9,6 +9,7 @@ use ui_base::drawing::geometry::{
     links::message_path_between,
     members::Layout,
 };
+use ui_cluster::diagram::cut_gesture::{plan_link_cuts_for_dragged_line, render_cut_preview};
 use ui_cluster::diagram::{
     link_menu::render_link_menu,
     message_menu::render_message_menu,
@@ -16,7 +17,6 @@ use ui_cluster::diagram::{
     overlay::{MenuContext, Overlay},
     partition_dialog::render_partition_dialog,
 };
-use ui_cluster::stage::cut_gesture::{plan_link_cuts_for_dragged_line, render_cut_preview};
 use units::Micros;
 use yew::{Callback, Html, NodeRef};
 
@@ -220,7 +220,7 @@ fn message_menu_lists_fields_before_actions() {
 #[test]
 fn link_menu_marks_the_active_faults() {
     let mut view = sample_cluster();
-    let [html, _] = render_menu_in_both_languages(Overlay::Link(0, 1), |menu| {
+    let [html, _] = render_menu_in_both_languages(Overlay::LinkFaults(0, 1), |menu| {
         render_link_menu(menu, &view, (0, 1))
     });
     assert!(
@@ -238,7 +238,7 @@ fn link_menu_marks_the_active_faults() {
     };
     view.links[0].loss_ppm = 200_000;
     cut_links(&mut view, &[(0, 1)]);
-    let [html, zh] = render_menu_in_both_languages(Overlay::Link(0, 1), |menu| {
+    let [html, zh] = render_menu_in_both_languages(Overlay::LinkFaults(0, 1), |menu| {
         render_link_menu(menu, &view, (0, 1))
     });
     assert!(

@@ -1,23 +1,14 @@
 //! Tests for how the cluster diagram shows clock and disk faults: badges, status text and the
 //! machine menu.
 
-use std::rc::Rc;
-
 use session::view::{self, DiskState, Power};
 use sim::{Delay, Exit};
-use ui_base::{
-    drawing::geometry::{members::Layout, text},
-    i18n::Strings,
-};
-use ui_cluster::{
-    diagram::{
-        machine_faults::summarize_machine_faults,
-        machine_menu::machine_menu,
-        node_menu::render_member_menu,
-        overlay::{MenuContext, Overlay},
-    },
-    i18n::ClusterStrings as _,
-    stage::layer::{ProtocolLayer, render_layer},
+use ui_base::i18n::Strings;
+use ui_cluster::diagram::{
+    machine_faults::render_machine_badges,
+    machine_menu::machine_menu,
+    node_menu::render_member_menu,
+    overlay::{MenuContext, Overlay},
 };
 use units::{Index, Micros, NodeId};
 use yew::{Callback, Html, NodeRef};
@@ -26,14 +17,13 @@ use super::{
     chinese_strings, cluster_diagram::sample_cluster, count_matches, english_strings, render_html,
 };
 
-fn render_cluster_diagram(view: &view::Cluster, strings: &'static Strings) -> String {
-    let layout = Layout::new(view.members.len(), ui_cluster::cluster::DEFAULT_SIZE, 0.0);
-    render_html(render_layer(&ProtocolLayer {
-        view: Rc::new(view.clone()),
-        layout: Rc::new(layout),
-        strings,
-        ..ProtocolLayer::default()
-    }))
+fn render_badges(view: &view::Cluster, strings: &'static Strings) -> String {
+    let members = view.members.iter();
+    render_html(
+        members
+            .map(|member| render_machine_badges(member, 30.0, strings))
+            .collect(),
+    )
 }
 
 /// Returns the HTML of a menu in English and in Chinese. `open` says which menu is open, and `draw`
@@ -68,18 +58,18 @@ fn slow_disk_delay() -> Delay {
 #[test]
 fn clock_and_disk_faults_are_shown_as_badges_on_the_member() {
     let mut view = sample_cluster();
-    let html = render_cluster_diagram(&view, english_strings());
+    let html = render_badges(&view, english_strings());
     assert_eq!(count_matches(&html, "badge-"), 0, "nothing is wrong yet");
     view.members[0].clock_offset = 2_000_000;
     view.members[1].drift_ppm = -100_000;
     view.members[2].disk.full = true;
-    let html = render_cluster_diagram(&view, english_strings());
+    let html = render_badges(&view, english_strings());
     assert_eq!(count_matches(&html, "badge-clock"), 2);
     assert_eq!(count_matches(&html, "data-disk=\"full\""), 1);
-    assert!(html.contains("aria-label=\"infra1, follower, term 3, clock +2s\""));
-    assert!(html.contains("aria-label=\"infra2, leader, term 3, drift -10%\""));
-    assert!(html.contains("aria-label=\"infra3, follower, term 3, disk full\""));
-    let html = render_cluster_diagram(&view, chinese_strings());
+    for fault in ["clock +2s", "drift -10%", "disk full"] {
+        assert!(html.contains(&format!("<title>{fault}</title>")), "{html}");
+    }
+    let html = render_badges(&view, chinese_strings());
     assert!(html.contains("时钟 +2s") && html.contains("磁盘已满"));
     let states = [
         (true, true, false, "wiped"),
@@ -96,7 +86,7 @@ fn clock_and_disk_faults_are_shown_as_badges_on_the_member() {
             damaged: torn && full,
             wiped,
         };
-        let html = render_cluster_diagram(&view, english_strings());
+        let html = render_badges(&view, english_strings());
         assert_eq!(
             count_matches(&html, &format!("data-disk=\"{state}\"")),
             1,
@@ -106,7 +96,7 @@ fn clock_and_disk_faults_are_shown_as_badges_on_the_member() {
 }
 
 #[test]
-fn down_member_shows_its_exit_reason() {
+fn member_menu_quotes_etcd_only_if_it_exited_by_itself() {
     let lost = Exit::LogLost {
         commit: Index(9),
         last: Index(8),
@@ -124,67 +114,28 @@ fn down_member_shows_its_exit_reason() {
         Exit::Bootstrapped(NodeId(7)),
         lost,
     ];
-    for strings in [english_strings(), chinese_strings()] {
-        // This is the width that `Layout::new` leaves beside the outermost of four or
-        // more members. Text renders about 10% narrower than `text::sans_width` estimates.
-        let max_width = (190.0 - 26.0 - 9.0) * 1.1;
-        for exit in exits {
-            let mut view = sample_cluster();
-            view.members[2].power = Power::Down;
-            view.members[2].exit = Some(exit);
-            let reason = (strings.machine().exit)(exit);
-            assert!(
-                render_cluster_diagram(&view, strings).contains(reason),
-                "{reason}"
-            );
-            assert!(text::sans_width(reason, 12.0) <= max_width, "{reason}");
-            let member = view.members[2].clone();
-            let menu = render_menu_in_both_languages(Overlay::Member(2), |menu| {
-                render_member_menu(menu, &view, (2, &member), yew::Html::default())
-            });
-            let shows_exit_message = menu[0].contains("menu-exit");
-            assert_eq!(
-                shows_exit_message,
-                exit.is_self_initiated(),
-                "etcd's own words are shown: {exit}"
-            );
-        }
+    for exit in exits {
+        let mut view = sample_cluster();
+        view.members[2].power = Power::Down;
+        view.members[2].exit = Some(exit);
+        let [menu, _] = render_menu_in_both_languages(Overlay::Member(2), |menu| {
+            render_member_menu(menu, &view, (2, &view.members[2]), Html::default())
+        });
+        assert_eq!(
+            menu.contains("menu-exit"),
+            exit.is_self_initiated(),
+            "{exit}"
+        );
     }
 }
 
 #[test]
-fn machine_fault_summary_is_truncated_to_fit() {
-    let mut member = sample_cluster().members[0].clone();
-    assert_eq!(summarize_machine_faults(&member, english_strings()), None);
-    member.clock_offset = -86_400_000_000;
-    member.drift_ppm = -500_000;
-    member.disk.slow = Delay {
-        base: Micros(3_599_999_999),
-        spread: Micros(3_599_999_999),
-    };
-    member.disk.full = true;
-    for strings in [english_strings(), chinese_strings()] {
-        let brief = summarize_machine_faults(&member, strings).expect("the member has faults");
-        assert!(brief.chars().count() <= 28, "{brief}");
-        assert!(brief.ends_with('…'), "{brief}");
-    }
-    member.disk = DiskState::default();
-    assert_eq!(
-        summarize_machine_faults(&member, english_strings()).as_deref(),
-        Some("clock -86400s, drift -50%")
-    );
-}
-
-#[test]
-fn async_storage_queues_are_shown_only_when_present() {
+fn member_menu_lists_the_async_storage_queues() {
     let mut view = sample_cluster();
-    assert!(!render_cluster_diagram(&view, english_strings()).contains("queued:"));
     view.members[0].queues = Some(view::Queues {
         append: 2,
         apply: 7,
     });
-    assert!(render_cluster_diagram(&view, english_strings()).contains("queued: 2 append, 7 apply"));
-    assert!(render_cluster_diagram(&view, chinese_strings()).contains("待写 2，待应用 7"));
     let member = view.members[0].clone();
     let [html, _] = render_menu_in_both_languages(Overlay::Member(0), |menu| {
         render_member_menu(menu, &view, (0, &member), yew::Html::default())

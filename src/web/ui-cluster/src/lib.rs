@@ -6,6 +6,6 @@ pub mod decisions;
 pub mod diagram;
 pub mod i18n;
 pub mod log;
+pub mod protocol;
 pub mod redis;
-pub mod stage;
 pub mod timeline;

@@ -4,7 +4,10 @@
 use yew::prelude::*;
 
 use super::{ClusterRenderer, messages::is_write};
-use crate::{diagram::machine_faults::describe_machine_faults, i18n::ClusterStrings as _};
+use crate::{
+    diagram::machine_faults::describe_machine_faults, i18n::ClusterStrings as _,
+    protocol::ring::describe_timer,
+};
 use session::{
     Session,
     model::ParsedCommand,
@@ -188,10 +191,11 @@ impl ClusterRenderer<'_> {
         Some(Part(width, Box::new(draw)))
     }
 
-    /// In a lesson, the log's own picture has the test IDs.
+    /// In a lesson and with *Messages*, the log's own picture has the test IDs.
     fn entry_test_id(&self, kind: &str, member: usize, index: Index) -> Option<String> {
         let name = self.cluster.member_name(member);
-        (self.staging.is_none()).then(|| format!("{kind}-{name}-{}", index.0))
+        (self.staging.is_none() && !self.shows_protocol)
+            .then(|| format!("{kind}-{name}-{}", index.0))
     }
 
     /// Returns the parts that follow the label where there is room, most important first.
@@ -199,7 +203,12 @@ impl ClusterRenderer<'_> {
         let state = &self.cluster.members[member];
         let is_challenge = self.pane.host.read(Session::task).is_some();
         let faults = describe_machine_faults(state, self.pane.words).into_iter();
-        let faults = faults.filter(move |_| !is_challenge && !state.disk.wiped);
+        let exit = state.exit.filter(|exit| exit.is_self_initiated());
+        let exit = exit.map(|exit| (self.pane.words.machine().exit)(exit).to_owned());
+        let faults =
+            (exit.into_iter().chain(faults)).filter(move |_| !is_challenge && !state.disk.wiped);
+        let timer =
+            describe_timer(self.cluster, member, self.pane.words).filter(|_| self.shows_protocol);
         let term = (self.shows_terms() && !self.has_term_inside()).then(|| {
             self.plain(
                 "learn-term middle",
@@ -208,6 +217,7 @@ impl ClusterRenderer<'_> {
         });
         (self.dropped_entry(member).into_iter())
             .chain(faults.map(|fault| self.plain("learn-fault middle", fault)))
+            .chain(timer.map(|timer| self.plain("learn-term middle", timer)))
             .chain(term)
     }
 

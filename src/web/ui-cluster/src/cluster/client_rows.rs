@@ -166,7 +166,7 @@ impl ClusterRenderer<'_> {
                 } else {
                     <span class="learn-client__label" {title}>{ content }</span>
                 }
-                if self.has_buttons { { for self.render_actions(client) } }
+                if self.is_playground { { for self.render_actions(client) } }
             </li>
         }
     }
@@ -174,7 +174,7 @@ impl ClusterRenderer<'_> {
     fn select_handler(&self, client: &Client) -> Option<Callback<MouseEvent>> {
         let (host, select) = (self.pane.host.clone(), self.pane.follow.select.clone());
         match client.source.clone() {
-            _ if !self.has_buttons => None,
+            _ if !self.is_playground => None,
             Source::Job(job) => Some(Callback::from(move |_| {
                 select.emit(host.read(|session| subject_of(session, &job)));
             })),

@@ -6,15 +6,18 @@ use yew::prelude::*;
 use super::ClusterRenderer;
 use crate::diagram::{
     link::{linked_pairs, render_cut_mark, render_scissors, render_wire},
-    link_faults::is_cut_between,
-    machine_faults::render_machine_badges,
-    member::{render_member_body, render_menu_mark},
+    link_faults::{describe_degradation, is_cut_between},
+    machine_faults::{describe_machine_faults, render_machine_badges},
+    member::{
+        MENU_MARK_RADIUS, member_state_name, menu_mark_center, render_member_body, render_menu_mark,
+    },
+    menu::press_with_keys,
     overlay::{Overlay, StageAction},
 };
-use crate::{i18n::ClusterStrings as _, log::FIRST_LEADER_TERM};
+use crate::{i18n::ClusterStrings as _, log::FIRST_LEADER_TERM, protocol::ring};
 use lesson::{Target, puzzle::Move};
 use session::view::{Member, Power};
-use sim::Delay;
+use sim::{Delay, MembershipState};
 use ui_base::{
     command::UiCommand,
     drawing::{
@@ -23,31 +26,21 @@ use ui_base::{
         },
         svg,
     },
-    platform::{browser, keys::key_name},
+    platform::browser,
 };
-use ui_host::follow::Subject;
+use ui_host::{faults::is_degraded, follow::Subject};
 
 /// The positions along its link, and the distances from it, that are tried for a fault's label.
 const FAULT_LABEL_FRACTIONS: [f64; 5] = [0.5, 0.38, 0.62, 0.28, 0.72];
 const FAULT_LABEL_OFFSETS: [f64; 5] = [0.0, 14.0, -14.0, 26.0, -26.0];
 /// The radius from which a member has room for a third line of text.
 const TERM_RADIUS: f64 = 30.0;
-/// Half the side of the area in which a link can be clicked.
-const LINK_TARGET_RADIUS: f64 = 16.0;
+/// The radius in which the mark of a link or a menu can be clicked.
+const TARGET_RADIUS: f64 = 16.0;
 
 /// A follower that hears heartbeats resets its timer every tick or two.
 pub(super) fn is_timer_drawn(member: &Member) -> bool {
     member.role != Role::Leader && member.election_elapsed > 1 && member.election_timeout > 0
-}
-
-fn press_with_keys(on_press: Callback<()>) -> Callback<KeyboardEvent> {
-    Callback::from(move |event: KeyboardEvent| {
-        if matches!(key_name(&event).as_str(), "Enter" | " ") {
-            event.prevent_default();
-            event.stop_propagation();
-            on_press.emit(());
-        }
-    })
 }
 
 impl ClusterRenderer<'_> {
@@ -55,7 +48,9 @@ impl ClusterRenderer<'_> {
     pub(super) fn shows_terms(&self) -> bool {
         let mut members = self.cluster.members.iter();
         self.staging.is_none()
-            && (browser::is_presenting() || members.any(|member| member.term.0 > FIRST_LEADER_TERM))
+            && (self.shows_protocol
+                || browser::is_presenting()
+                || members.any(|member| member.term.0 > FIRST_LEADER_TERM))
     }
 
     pub(super) fn has_term_inside(&self) -> bool {
@@ -138,42 +133,54 @@ impl ClusterRenderer<'_> {
         }
     }
 
-    /// Returns a word for a link that loses or delays messages in either direction, and is not cut.
-    fn link_fault(&self, a: usize, b: usize) -> Option<&'static str> {
-        let links = || {
-            let all = self.cluster.links.iter();
-            all.filter(|link| [[a, b], [b, a]].contains(&[link.from, link.to]))
+    /// Describes a link that is degraded in either direction and is not cut: exactly, and in one word.
+    fn link_fault(&self, a: usize, b: usize) -> Option<[String; 2]> {
+        let mut links = self.cluster.links.iter();
+        let link = links
+            .find(|link| is_degraded(link) && [[a, b], [b, a]].contains(&[link.from, link.to]))?;
+        let word = match link.loss_ppm == 0 && link.delay != Delay::default() {
+            true => self.words.slow,
+            false => self.words.lossy,
         };
-        match () {
-            () if is_cut_between(self.cluster, a, b) => None,
-            () if links().any(|link| link.loss_ppm > 0) => Some(self.words.lossy),
-            () => (links().any(|link| link.delay != Delay::default())).then_some(self.words.slow),
-        }
+        let exact = match self.is_playground {
+            true => describe_degradation(link, self.pane.words),
+            false => word.to_owned(),
+        };
+        (!is_cut_between(self.cluster, a, b)).then(|| [exact, word.to_owned()])
     }
 
-    /// Returns the faulty links whose label has found a place, with that label and its area.
-    pub(super) fn link_fault_labels(&self) -> Vec<((usize, usize), &'static str, Rect)> {
+    /// Returns the labels of degraded links that have found a place.
+    pub(super) fn link_fault_labels(&self) -> Vec<(String, Rect)> {
         let (layout, mut placer) = (self.layout, self.layout.placer());
         let cut = layout
             .pairs()
             .filter(|(a, b)| is_cut_between(self.cluster, *a, *b));
         (placer.discs).extend(cut.map(|(a, b)| (layout.mark(a, b), layout.mark_radius())));
+        let wires = (0..self.clients.len()).filter_map(|row| self.wire(row));
+        placer.lines.extend(wires.map(|wire| wire.straight));
+        if self.is_playground {
+            let marks = layout
+                .members
+                .iter()
+                .map(|at| menu_mark_center(layout, *at));
+            placer.discs.extend(marks.map(|at| (at, MENU_MARK_RADIUS)));
+        }
         let place = |(a, b)| {
-            let (text, link) = (self.link_fault(a, b)?, layout.link(a, b));
-            let (size, direction) = (
-                Size::new(sans_width(text, MIN_FONT), 14.0),
-                link.start.direction_to(link.end),
-            );
-            let areas = FAULT_LABEL_OFFSETS.into_iter().flat_map(|offset| {
-                FAULT_LABEL_FRACTIONS.map(|fraction| {
-                    let at = link.point_at(fraction);
-                    Rect::centered(
-                        at.translated(direction.y * offset, -direction.x * offset),
-                        size,
-                    )
-                })
-            });
-            Some(((a, b), text, placer.place(areas)?))
+            let link = layout.link(a, b);
+            let direction = link.start.direction_to(link.end);
+            self.link_fault(a, b)?.into_iter().find_map(|text| {
+                let size = Size::new(sans_width(&text, MIN_FONT), 14.0);
+                let areas = FAULT_LABEL_OFFSETS.into_iter().flat_map(|offset| {
+                    FAULT_LABEL_FRACTIONS.map(|fraction| {
+                        let at = link.point_at(fraction);
+                        Rect::centered(
+                            at.translated(direction.y * offset, -direction.x * offset),
+                            size,
+                        )
+                    })
+                });
+                Some((text, placer.place(areas)?))
+            })
         };
         linked_pairs(self.cluster, layout)
             .filter_map(place)
@@ -187,8 +194,14 @@ impl ClusterRenderer<'_> {
 
     pub(super) fn render_links(&self) -> Html {
         let labels = self.link_fault_labels().into_iter();
-        let labels = labels
-            .map(|(_, text, area)| svg::text("learn-fault middle", area.center(), MIN_FONT, text));
+        let labels = labels.map(|(text, area)| {
+            svg::text(
+                "learn-fault link-label middle",
+                area.center(),
+                MIN_FONT,
+                text,
+            )
+        });
         let pairs = linked_pairs(self.cluster, self.layout);
         html! { <><g>{ for pairs.map(|(a, b)| self.render_link(a, b)) }</g><g aria-hidden="true">{ for labels }</g></> }
     }
@@ -198,7 +211,12 @@ impl ClusterRenderer<'_> {
         let mark = self.layout.mark(a, b);
         let mut parts = vec![
             render_wire(cluster, self.layout, (a, b)),
-            svg::circle("learn-link-target", mark, LINK_TARGET_RADIUS),
+            svg::line(
+                "learn-link-line",
+                self.layout.members[a],
+                self.layout.members[b],
+            ),
+            svg::circle("learn-link-target", mark, TARGET_RADIUS),
         ];
         if is_cut {
             parts.push(render_cut_mark(mark, self.layout.mark_radius()));
@@ -206,7 +224,7 @@ impl ClusterRenderer<'_> {
             parts.push(render_scissors(mark));
         }
         let mut label = (self.words.link)(cluster.member_name(a), cluster.member_name(b), is_cut);
-        label.extend(self.link_fault(a, b).map(|fault| format!(", {fault}")));
+        label.extend(self.link_fault(a, b).map(|[fault, _]| format!(", {fault}")));
         if let Some((_, count)) = self.stalled.iter().find(|link| link.0 == (a, b)) {
             parts.push(html! { <title>{ (self.words.stalled)(*count) }</title> });
         }
@@ -219,22 +237,15 @@ impl ClusterRenderer<'_> {
     }
 
     pub(super) fn render_member(&self, index: usize, member: &Member) -> Html {
-        let (layout, strings) = (self.layout, self.words);
+        let layout = self.layout;
         let at = layout.members[index];
         let mut others = (0..self.cluster.members.len())
             .filter(|other| *other != index)
             .peekable();
         let is_isolated = others.peek().is_some()
             && others.all(|other| is_cut_between(self.cluster, index, other));
-        let (class, role) = match (member.power, member.role) {
-            (Power::Down, _) => ("down", strings.labels.down),
-            (Power::Frozen, _) => ("down", strings.labels.frozen),
-            (_, Role::Leader) => ("leader", strings.labels.leader),
-            (_, Role::Candidate) => ("candidate", strings.labels.candidate),
-            (_, Role::PreCandidate) => ("follower", strings.leaderless),
-            _ if member.learner => ("follower", strings.labels.learner),
-            _ => ("follower", strings.labels.follower),
-        };
+        let (class, role) = (member_state_name(member), self.role_name(member));
+        let is_following = matches!(class, "follower" | "learner" | "pre-candidate");
         // A puzzle's timers fire only during a wait.
         let is_puzzle = self.moves().is_some();
         let transform = format!("translate({})", at.to_svg_coords());
@@ -243,7 +254,7 @@ impl ClusterRenderer<'_> {
         );
         // Without captions, the revision takes the place of a role that the shape shows anyway.
         let shows_revision = layout.captions.is_empty()
-            && matches!(class, "leader" | "follower")
+            && (is_following || class == "leader")
             && self.pane.host.read(session::Session::task).is_none();
         let mut details = vec![match shows_revision {
             true if self.is_behind(index) => {
@@ -265,7 +276,12 @@ impl ClusterRenderer<'_> {
             &member.name,
             &details,
         ));
-        if class == "follower" && !is_puzzle && !is_isolated && is_timer_drawn(member) {
+        if self.shows_protocol {
+            let timeout = (member.role != Role::Leader).then_some(member.election_timeout);
+            let ring = ring::timer_progress_in_whole_ticks(member)
+                .map(|progress| ring::render_timer_ring(layout.ring_radius(), progress, timeout));
+            parts.push(html! { <g transform={transform.clone()}>{ ring }</g> });
+        } else if is_following && !is_puzzle && !is_isolated && is_timer_drawn(member) {
             let waited = f64::from(member.election_elapsed) / f64::from(member.election_timeout);
             parts.push(html! {
                 <circle class="learn-timer" r={svg_number(layout.ring_radius())} stroke-dasharray={circle_dash_array(layout.ring_radius(), waited)}
@@ -275,17 +291,50 @@ impl ClusterRenderer<'_> {
         if self.has_move_for(&[index]) {
             parts.push(render_menu_mark(layout, at));
         }
-        let resting = Member {
-            syncing: false,
-            ..member.clone()
-        };
-        let badges = render_machine_badges(&resting, layout.ring_radius() * 0.72, self.pane.words);
+        let badges = render_machine_badges(member, layout.ring_radius() * 0.72, self.pane.words);
         parts.push(html! { <g {transform}>{ badges }</g> });
-        self.render_menu_button(
+        let stage = self.pane.words.stage();
+        let mut label = vec![(stage.member)(&member.name, role, member.term.0)];
+        label.extend(describe_machine_faults(member, self.pane.words));
+        let label = self.is_playground.then(|| label.join(stage.comma));
+        let button = self.render_menu_button(
             classes!("learn-member", class),
-            None,
+            label,
             Overlay::Member(index),
             parts,
-        )
+        );
+        html! { <>{ button }if self.is_playground { { self.render_member_menu_button(index) } }</> }
+    }
+
+    fn role_name(&self, member: &Member) -> &'static str {
+        let labels = self.words.labels;
+        match (member.power, member.role) {
+            _ if member.standing == MembershipState::Waiting => self.pane.words.stage().waiting,
+            (Power::Down, _) => labels.down,
+            (Power::Frozen, _) => labels.frozen,
+            (_, Role::Leader) => labels.leader,
+            (_, Role::Candidate) => labels.candidate,
+            (_, Role::PreCandidate) => self.words.leaderless,
+            _ if member.learner => labels.learner,
+            _ => labels.follower,
+        }
+    }
+
+    /// In the playground, a member opens the inspector, and this button the menu with every fault. The
+    /// keyboard has a shortcut instead.
+    fn render_member_menu_button(&self, index: usize) -> Html {
+        let is_shown =
+            self.shows_protocol || self.pane.follow.subject == Some(Subject::Member(index));
+        let label = (self.pane.words.stage().actions)(self.cluster.member_name(index));
+        let open = self
+            .on_act
+            .reform(move |()| StageAction::Open(Overlay::Member(index)));
+        html! {
+            <g class="member-menu" role="button" tabindex="-1" aria-haspopup="menu" aria-label={label} aria-keyshortcuts="M"
+                data-shown={is_shown.then_some("true")} onclick={open.reform(|_| ())} onkeydown={press_with_keys(open)}>
+                { svg::circle("learn-link-target", menu_mark_center(self.layout, self.layout.members[index]), TARGET_RADIUS) }
+                { render_menu_mark(self.layout, self.layout.members[index]) }
+            </g>
+        }
     }
 }

@@ -133,11 +133,7 @@ impl ClusterRenderer<'_> {
         let rows = Rect::new(ORIGIN, Size::new(layout.column, layout.size.h));
         (members.map(|at| Rect::centered(*at, Size::new(side, side))))
             .chain(layout.captions.iter().map(|caption| caption.bounds))
-            .chain(
-                self.link_fault_labels()
-                    .into_iter()
-                    .map(|(_, _, area)| area),
-            )
+            .chain(self.link_fault_labels().into_iter().map(|(_, area)| area))
             .chain([rows])
             .collect()
     }
@@ -287,7 +283,13 @@ impl ClusterRenderer<'_> {
                 },
             );
         };
-        for message in &self.cluster.messages {
+        // With *Messages*, the protocol's layer draws these.
+        for message in self
+            .cluster
+            .messages
+            .iter()
+            .filter(|_| !self.shows_protocol)
+        {
             // While paused, a write drawn next to a stopped member would look like its data.
             if !frame.playing && self.cluster.members[message.to].power == Power::Down {
                 continue;

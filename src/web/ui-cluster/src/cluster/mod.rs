@@ -1,5 +1,5 @@
-//! The cluster picture: the members, their links and the clients, made of the parts in `diagram`. It
-//! adds either writes, votes and a status line, or the layer in `stage` with every message and timer.
+//! The cluster picture, which every screen draws: the clients' rows, the members, their links and a
+//! status line. *Messages* adds the parts in `protocol`.
 
 mod captions;
 mod client_list;
@@ -7,11 +7,13 @@ mod client_rows;
 mod clients;
 mod commit_animation;
 mod condition;
-mod fault_buttons;
+mod footer;
 mod members;
 mod messages;
 pub mod status_line;
 mod updates;
+
+use std::cell::RefCell;
 
 use yew::prelude::*;
 
@@ -19,13 +21,16 @@ use crate::{
     cluster::commit_animation::use_commit_animation,
     diagram::{
         controls::{render_open_menu, use_overlay},
+        cut_gesture::{pointer_handlers, render_cut_preview},
         flight::animate_messages,
-        messages_switch::render_messages_switch,
         overlay::{MenuContext, Overlay, StageAction},
         short_menu::render_move_menu,
     },
     i18n::{ClusterStrings as _, picture::Picture as Words},
-    stage::{self, header::render_stage_header, layer::render_layer, legend::render_legend},
+    protocol::{
+        animation::animate_frame,
+        message::{MessageLayer, render_messages},
+    },
 };
 use client_list::ClientList;
 use lesson::{Text, puzzle::Move};
@@ -36,7 +41,11 @@ use session::{
 };
 use ui_base::{
     drawing::{
-        geometry::{Size, members::Layout, svg_number},
+        geometry::{
+            Size,
+            members::{Layout, MIN_FONT},
+            svg_number,
+        },
         measure::use_picture_size,
         spotlight::{Spotlight, use_spotlight},
     },
@@ -90,8 +99,7 @@ struct ClusterRenderer<'a> {
     cluster: &'a Cluster,
     clients: Vec<clients::Client>,
     list: ClientList,
-    /// Whether the clients' rows can be selected, and have buttons.
-    has_buttons: bool,
+    shows_protocol: bool,
     is_playground: bool,
     logs: Vec<LogTail>,
     /// See [`session::Session::stalled_links`].
@@ -109,7 +117,7 @@ pub struct Props {
     /// inspector instead of a menu.
     #[prop_or_default]
     pub is_playground: bool,
-    /// Whether it shows every message and timer instead.
+    /// Whether the playground's picture also shows every message and timer.
     #[prop_or_default]
     pub shows_protocol: bool,
 }
@@ -117,14 +125,8 @@ pub struct Props {
 /// Returns the messages to animate. The simulation doesn't record when a client message was sent,
 /// so this hook uses the time when it first saw the message.
 #[hook]
-fn use_messages_in_flight(
-    renderer: &ClusterRenderer<'_>,
-    shows_protocol: bool,
-) -> Vec<AnimatedMessage> {
+fn use_messages_in_flight(renderer: &ClusterRenderer<'_>) -> Vec<AnimatedMessage> {
     let first_seen = use_mut_ref(Vec::<(Micros, Micros)>::new);
-    if shows_protocol {
-        return Vec::new();
-    }
     let (mut first_seen, now) = (first_seen.borrow_mut(), renderer.pane.host.now());
     first_seen.retain(|(sent, arrives)| (*sent..=*arrives).contains(&now));
     renderer.messages_in_flight(&mut |arrives| {
@@ -137,9 +139,6 @@ fn use_messages_in_flight(
     })
 }
 
-/// The width below which the playground's footer gives its sentence a row of its own.
-const ONE_ROW_FOOTER_WIDTH: f64 = 560.0;
-
 #[component]
 pub fn ClusterPicture(props: &Props) -> Html {
     let pane = &updates::use_picture_updates(props);
@@ -147,14 +146,15 @@ pub fn ClusterPicture(props: &Props) -> Html {
     let refs = (use_node_ref(), use_node_ref());
     let (measured, scale) = use_picture_size(&body, DEFAULT_SIZE);
     let spotlight = use_spotlight();
-    let has_buttons = props.shows_protocol || props.is_playground;
-    let (open, on_act) = use_overlay(&pane.host, has_buttons);
+    let shows_protocol = props.shows_protocol;
+    let is_playground = props.is_playground || shows_protocol;
+    let (open, on_act) = use_overlay(&pane.host, is_playground);
     let cluster = pane.host.cluster();
-    let ended = client_rows::use_ended_jobs(&pane.host, has_buttons);
+    let ended = client_rows::use_ended_jobs(&pane.host, is_playground);
     let clients = clients::choose_clients(pane, props.staging.as_ref(), &ended);
     let is_touch = *use_memo((), |()| browser::matches_media("(pointer: coarse)"));
     let scrolled = use_state_eq(|| 0.0);
-    let list = ClientList::new(measured, has_buttons, is_touch, clients.len())
+    let list = ClientList::new(measured, is_playground, is_touch, clients.len())
         .scrolled_by(*scrolled, clients.len());
     let list_node = client_list::use_list_style(list, scale);
     let layout = use_memo(
@@ -168,43 +168,52 @@ pub fn ClusterPicture(props: &Props) -> Html {
         cluster: &cluster,
         clients,
         list,
-        has_buttons,
-        is_playground: props.is_playground,
+        shows_protocol,
+        is_playground,
         stalled: pane.host.read(session::Session::stalled_links),
-        logs: pane.host.read(|session| {
-            session.log_tails(if props.shows_protocol {
-                0
-            } else {
-                LOG_TAIL_LEN
-            })
-        }),
+        logs: pane.host.read(|session| session.log_tails(LOG_TAIL_LEN)),
         layout: &layout,
         on_act: on_act.clone(),
         spotlight,
     };
-    let flights = use_messages_in_flight(&picture, props.shows_protocol);
-    let protocol_layout = props.shows_protocol.then_some(&layout);
-    let protocol = stage::use_protocol_layer(pane, protocol_layout, &refs, open, &on_act);
+    let (flights, flight_group) = (use_messages_in_flight(&picture), use_node_ref());
+    let taken = Vec::from_iter(
+        picture
+            .link_fault_labels()
+            .into_iter()
+            .map(|(_, area)| area),
+    );
     {
-        let animate_protocol =
-            protocol_layout.map(|layout| stage::animator(&pane.host, layout, &refs));
-        let (messages, paths) = (
-            refs.1.clone(),
+        let (group, paths) = (
+            flight_group.clone(),
             Vec::from_iter(flights.iter().map(|flight| flight.path)),
         );
-        use_animation(&pane.host, move |frame| match &animate_protocol {
-            Some(animate) => animate(frame),
-            None => animate_messages(&messages, &paths, frame),
+        let (host, layout, taken, refs) = (
+            pane.host.clone(),
+            layout.clone(),
+            taken.clone(),
+            refs.clone(),
+        );
+        // The cache starts empty on each render, because rendering resets the rings.
+        let rings = RefCell::new(Vec::new());
+        use_animation(&pane.host, move |frame| {
+            animate_messages(&group, &paths, frame);
+            if shows_protocol {
+                animate_frame(
+                    frame,
+                    &host.cluster(),
+                    (&layout, &taken),
+                    &refs,
+                    &mut rings.borrow_mut(),
+                );
+            }
         });
     }
-    let landing = use_commit_animation(
-        &pane.host,
-        if props.shows_protocol {
-            0
-        } else {
-            cluster.revision
-        },
-    );
+    let landing = use_commit_animation(&pane.host, cluster.revision);
+    let pressed_at = use_mut_ref(|| None);
+    let pointer = is_playground
+        .then(|| pointer_handlers(&cluster, &layout, &refs.0, &pressed_at, open, &on_act));
+    let pointer = pointer.unwrap_or_default();
     let view_box = format!("0 0 {} {}", svg_number(measured.w), svg_number(measured.h));
     let rows = picture.render_client_rows(
         list_node,
@@ -223,33 +232,18 @@ pub fn ClusterPicture(props: &Props) -> Html {
             render_move_menu(&context, &cluster, member, moves)
         }
         (_, Overlay::Nothing) => Html::default(),
-        _ => render_open_menu(
-            pane,
-            &cluster,
-            props.shows_protocol,
-            &section,
-            open,
-            &on_act,
-        ),
+        _ => render_open_menu(pane, &cluster, is_playground, &section, open, &on_act),
     };
-    if let Some((mut layer, pointer)) = protocol {
-        layer.clients = picture.render_wires();
-        return html! {
-            <section class="panel stage" data-density="compact" ref={section} aria-label={picture.words.cluster} data-testid="stage">
-                { render_stage_header(pane, &cluster, open) }
-                <div class="stage-body" ref={body}>
-                    <svg class="scene" ref={refs.0} role="group" tabindex="-1" aria-label={pane.words.stage().topology} viewBox={view_box}
-                        onpointerdown={pointer.down} onpointermove={pointer.moved} onpointerup={pointer.up}
-                        onpointercancel={pointer.cancel} onkeydown={pointer.key}>
-                        { render_layer(&layer) }
-                    </svg>
-                    { rows }
-                </div>
-                if pane.host.is_startup_complete() { { render_legend(pane.words) } }
-                { menu }
-            </section>
-        };
-    }
+    let messages = MessageLayer {
+        view: &cluster,
+        layout: &layout,
+        taken: &taken,
+        strings: pane.words,
+        followed: pane.follow.trace.entry,
+        is_running: pane.host.clock().is_advancing(),
+        open,
+        on_action: &on_act,
+    };
     let members = || {
         cluster
             .members
@@ -271,20 +265,23 @@ pub fn ClusterPicture(props: &Props) -> Html {
     html! {
         <section class="learn-cluster" ref={section.clone()} aria-label={picture.words.cluster} data-testid="stage">
             <div ref={body}>
-                <svg viewBox={view_box}>
+                if is_playground { <h2 class="unseen">{ picture.words.cluster }</h2> }
+                <svg class={classes!(is_playground.then_some("scene"))} ref={&refs.0} viewBox={view_box} font-size={svg_number(MIN_FONT)} tabindex={is_playground.then_some("-1")}
+                    onpointerdown={pointer.down} onpointermove={pointer.moved} onpointerup={pointer.up}
+                    onpointercancel={pointer.cancel} onkeydown={pointer.key}>
                     { picture.render_wires() }
                     { picture.render_links() }
                     <g>{ for members().map(|(index, member)| picture.render_member(index, member)) }</g>
                     <g aria-hidden="true">
-                        <g ref={refs.1}>{ for flights.into_iter().map(flight) }</g>
+                        <g ref={flight_group}>{ for flights.into_iter().map(flight) }</g>
                         <g>{ for members().filter_map(caption) }</g>
                     </g>
+                    if shows_protocol { { render_messages(&messages, &refs.1) } }
+                    if let Some(line) = open.cut_line() { { render_cut_preview(&cluster, &layout, line, pane.words) } }
                 </svg>
                 { rows }
             </div>
-            if props.is_playground {
-                <div class="cluster-foot" data-rows={if measured.w < ONE_ROW_FOOTER_WIDTH { "2" } else { "1" }}>{ render_messages_switch(pane, false) }{ status }{ fault_buttons::render_fault_buttons(pane, &cluster) }</div>
-            } else { { status } }
+            if is_playground { { footer::render_footer(pane, shows_protocol, measured.w, status) } } else { { status } }
             { landing }
             { menu }
         </section>

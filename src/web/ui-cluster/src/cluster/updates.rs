@@ -2,8 +2,11 @@
 
 use yew::prelude::*;
 
-use crate::stage::rendered_view::RenderedView;
-use session::{PaneData, model::Job, view::Power};
+use session::{
+    PaneData,
+    model::Job,
+    view::{Message, Power},
+};
 use ui_host::{
     PanelProps,
     active_shell::active_shell_name,
@@ -15,12 +18,13 @@ use ui_host::{
 enum Stamp {
     /// Any event may move a message.
     Detailed(Host),
-    Protocol(RenderedView, Vec<Job>),
     /// At full speed the playground draws no messages, so a heartbeat changes nothing.
     Coarse {
         logs: Host,
         progress: u64,
         jobs: Vec<Job>,
+        /// With *Messages*: those in flight, and whether the clock runs.
+        messages: Option<(Vec<Message>, bool)>,
         /// Each running member's election timer, if it is drawn, and its votes.
         elections: Vec<(u64, usize)>,
         stalled: Vec<((usize, usize), usize)>,
@@ -29,10 +33,7 @@ enum Stamp {
 
 impl Stamp {
     fn new(host: &Host, (is_playground, shows_protocol): (bool, bool)) -> Self {
-        if shows_protocol {
-            return Self::Protocol(RenderedView::of(host), host.read(Session::jobs));
-        }
-        if !is_playground || !host.animation_frame().is_fast() {
+        if !(is_playground || shows_protocol) || !host.animation_frame().is_fast() {
             return Self::Detailed(host.handle_for(PaneData::Cluster));
         }
         let cluster = host.cluster();
@@ -44,6 +45,8 @@ impl Stamp {
             logs: host.handle_for(PaneData::Log),
             progress: host.read(Session::progress_digest),
             jobs: host.read(Session::jobs),
+            messages: shows_protocol
+                .then(|| (cluster.messages.clone(), host.clock().is_advancing())),
             stalled: host.read(Session::stalled_links),
             elections: running
                 .map(|member| {

@@ -14,10 +14,7 @@ use super::{
 };
 use crate::decisions::{render_recent_member_decisions, render_sender_and_receiver_decisions};
 use session::view::Cluster;
-use ui_base::{
-    command::{LayoutCommand, UiCommand},
-    platform::browser,
-};
+use ui_base::{command::UiCommand, platform::browser};
 use ui_host::{
     PanelProps,
     effect::{ClusterEffect, Effect, Owner},
@@ -30,20 +27,25 @@ pub fn use_overlay(host: &Host, is_playground: bool) -> (Overlay, Callback<Stage
     let open = use_state_eq(|| Overlay::Nothing);
     let (action_host, setter) = (host.clone(), open.setter());
     let on_action = Callback::from(move |action| perform_action(&action_host, &setter, action));
-    let (act, app) = (on_action.clone(), host.clone());
+    let act = on_action.clone();
     let perform = Callback::from(move |effect| {
         let Effect::Cluster(effect) = effect else {
             return;
         };
         act.emit(match effect {
-            ClusterEffect::OpenPartitionDialog => {
-                app.dispatch(LayoutCommand::ShowMessages(true));
-                StageAction::Open(Overlay::PartitionDialog(0))
-            }
+            ClusterEffect::OpenPartitionDialog => StageAction::Open(Overlay::PartitionDialog(0)),
             ClusterEffect::Heal => StageAction::RunCommands(vec!["sim heal".to_owned()]),
         });
     });
     use_effect_owner(host, is_playground.then_some(Owner::Cluster), perform);
+    // A message's menu closes when the message disappears.
+    let is_gone = matches!(*open, Overlay::Message(id) if host.cluster().messages.iter().all(|message| message.id != id));
+    let close = on_action.clone();
+    use_effect_with(is_gone, move |is_gone| {
+        if *is_gone {
+            close.emit(StageAction::Close);
+        }
+    });
     (*open, on_action)
 }
 
@@ -51,7 +53,7 @@ pub fn use_overlay(host: &Host, is_playground: bool) -> (Overlay, Callback<Stage
 pub fn render_open_menu(
     pane: &PanelProps,
     view: &Cluster,
-    shows_protocol: bool,
+    is_playground: bool,
     stage: &NodeRef,
     open: Overlay,
     on_action: &Callback<StageAction>,
@@ -66,7 +68,8 @@ pub fn render_open_menu(
     };
     let rendered = match open {
         Overlay::Nothing | Overlay::CutLine(..) => None,
-        _ if !shows_protocol => Some(render_fault_menu(&menu, view)),
+        Overlay::Link(..) => Some(render_fault_menu(&menu, view, is_playground)),
+        _ if !is_playground => Some(render_fault_menu(&menu, view, false)),
         Overlay::Member(member_index) => {
             let member = view.members.get(member_index);
             let decisions = render_recent_member_decisions(pane, view, member_index);
@@ -81,7 +84,7 @@ pub fn render_open_menu(
             let member = view.members.get(member_index);
             member.map(|member| machine_menu(&menu, (member_index, member)))
         }
-        Overlay::Link(from, to) => Some(render_link_menu(&menu, view, (from, to))),
+        Overlay::LinkFaults(from, to) => Some(render_link_menu(&menu, view, (from, to))),
         Overlay::PartitionDialog(selected) => Some(render_partition_dialog(&menu, view, selected)),
     };
     rendered.unwrap_or_default()

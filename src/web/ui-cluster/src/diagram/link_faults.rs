@@ -8,7 +8,7 @@ use session::{
 };
 use sim::Delay;
 use ui_base::{drawing::geometry::cut, i18n::Strings};
-use ui_host::faults::{has_fault, is_degraded};
+use ui_host::faults::has_fault;
 
 /// Returns the directed link from member `from` to member `to`.
 pub fn find_link(view: &Cluster, from: usize, to: usize) -> Option<Link> {
@@ -20,13 +20,6 @@ pub fn find_link(view: &Cluster, from: usize, to: usize) -> Option<Link> {
 pub fn links_of_member(view: &Cluster, member_index: usize) -> Vec<Link> {
     let involves_member = |link: &&Link| link.from == member_index || link.to == member_index;
     view.links.iter().filter(involves_member).copied().collect()
-}
-
-/// Returns the `(from, to)` member indexes of all links that delay, drop, duplicate or reorder
-/// messages. The cluster diagram draws a label beside each of them.
-pub fn degraded_link_directions(view: &Cluster) -> Vec<(usize, usize)> {
-    let slow = view.links.iter().filter(|link| is_degraded(link));
-    slow.map(|link| (link.from, link.to)).collect()
 }
 
 /// Returns whether the link between two members is cut or degraded in either direction.

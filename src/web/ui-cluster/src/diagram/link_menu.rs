@@ -132,7 +132,7 @@ pub fn render_link_menu(
             { render_menu_row(strings.reordering, percent_items("reorder", state.reorder_ppm)) }
             <p class="menu-note">{ strings.beyond_tcp }</p>
             <hr />
-            { render_menu_item(context, reverse_item, StageAction::Open(Overlay::Link(to, from))) }
+            { render_menu_item(context, reverse_item, StageAction::Open(Overlay::LinkFaults(to, from))) }
         </>
     };
     render_menu(context, (strings.link)(name(from), name(to)), children)

@@ -27,25 +27,6 @@ pub fn describe_machine_faults(member: &Member, strings: &'static Strings) -> Ve
     faults
 }
 
-/// The number of characters that fit on the status line of a member's label.
-const MAX_SUMMARY_CHARS: usize = 26;
-
-/// Joins as many fault descriptions as fit in a member's label, with an ellipsis for the rest. The
-/// first is always included. Returns `None` if there are no faults.
-pub fn summarize_machine_faults(member: &Member, strings: &'static Strings) -> Option<String> {
-    let faults = describe_machine_faults(member, strings);
-    let mut summary = faults.first()?.clone();
-    for (index, fault) in faults.iter().enumerate().skip(1) {
-        let longer = format!("{summary}{}{fault}", strings.stage().comma);
-        let is_last = index + 1 == faults.len();
-        if longer.chars().count() + if is_last { 0 } else { 2 } > MAX_SUMMARY_CHARS {
-            return Some(summary + " …");
-        }
-        summary = longer;
-    }
-    Some(summary)
-}
-
 /// Returns the `data-disk` attribute value for a disk's most serious fault, or `"sound"` if it has
 /// none.
 pub fn disk_state_name(disk: DiskState) -> &'static str {
@@ -64,10 +45,8 @@ pub fn render_disk_icon(state: &'static str) -> Html {
     html! {
         <>
             <path d="M-5-5h10v10h-10z" />
-            if matches!(state, "sound" | "slow") {
-                <path d="M-2.5-5v3.5h5v-3.5" />
-            }
             if state == "slow" {
+                <path d="M-2.5-5v3.5h5v-3.5" />
                 <path d="M-2.5 2.5h.1M0 2.5h.1M2.5 2.5h.1" stroke-linecap="round" />
             }
             if state == "full" {
@@ -93,17 +72,15 @@ pub fn render_machine_badges(member: &Member, distance: f64, strings: &'static S
     let distance = svg_number(distance);
     html! {
         <>
-            if member.syncing || state != "sound" {
-                <g class="badge-sync" data-disk={state} data-syncing={member.syncing.to_string()}
+            if state != "sound" {
+                <g class="badge-sync" data-disk={state}
                     transform={format!("translate(-{distance} {distance})")}>
-                    <title>{ if state == "sound" { strings.stage().syncing.to_owned() } else {
-                        strings.machine().describe_disk_faults(member.disk).join(strings.stage().comma)
-                    } }</title>
+                    <title>{ strings.machine().describe_disk_faults(member.disk).join(strings.stage().comma) }</title>
                     { render_disk_icon(state) }
                 </g>
             }
             if has_clock_fault {
-                <g class="badge-clock" transform={format!("translate({distance} -{distance})")}>
+                <g class="badge-clock" transform={format!("translate(-{distance} -{distance})")}>
                     <title>{ describe_machine_faults(member, strings).join(strings.stage().comma) }</title>
                     { render_clock_icon() }
                 </g>

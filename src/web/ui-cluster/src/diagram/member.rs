@@ -10,27 +10,26 @@ use ui_base::{
         geometry::{
             Point,
             members::{Layout, MIN_FONT},
-            polygon_points, text,
+            polygon_points, svg_number, text,
         },
         svg,
     },
     labels,
 };
 
-/// Returns the identifier of a member's state, such as `"leader"` or `"removed"`, which markup, CSS
+/// Returns the identifier of a member's state, such as `"leader"` or `"down"`, which markup, CSS
 /// and tests rely on.
 pub fn member_state_name(member: &Member) -> &'static str {
     match (member.standing, member.power, member.role) {
-        _ if member.is_removed_and_down() => "removed",
         (MembershipState::Waiting, ..) => "waiting",
-        (_, Power::Up | Power::Frozen, Role::Follower) if member.learner => "learner",
+        (_, Power::Up, Role::Follower) if member.learner => "learner",
         _ => role_state_name(member.role, member.power),
     }
 }
 
 fn role_state_name(role: Role, power: Power) -> &'static str {
     match (power, role) {
-        (Power::Down, _) => "down",
+        (Power::Down | Power::Frozen, _) => "down",
         (_, Role::Leader) => "leader",
         (_, Role::Follower) => "follower",
         (_, Role::Candidate) => "candidate",
@@ -107,12 +106,18 @@ pub fn render_role_glyph(role: Role, power: Power, radius: f64) -> Html {
     render_state_glyph(role_state_name(role, power), radius)
 }
 
-/// Renders three dots in a circle, for a member that has a menu of a puzzle's moves.
+pub const MENU_MARK_RADIUS: f64 = 10.0;
+
+pub fn menu_mark_center(layout: &Layout, member: Point) -> Point {
+    member.translated(layout.radius * 0.7 + 4.0, -layout.radius * 0.7 - 2.0)
+}
+
+/// Renders three dots in a circle, for a member that has a menu.
 pub fn render_menu_mark(layout: &Layout, center: Point) -> Html {
-    let at = center.translated(layout.radius * 0.7 + 4.0, -layout.radius * 0.7 - 2.0);
+    let at = menu_mark_center(layout, center);
     html! {
         <g class="move-mark" transform={format!("translate({})", at.to_svg_coords())}>
-            <circle r="10" />
+            <circle r={svg_number(MENU_MARK_RADIUS)} />
             <path d="M-4.5 0h.01M0 0h.01M4.5 0h.01" stroke-width="2.4" />
         </g>
     }

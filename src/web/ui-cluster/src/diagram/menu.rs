@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::overlay::{MenuContext, StageAction};
-use ui_base::{components::handle_menu_key, drawing::popover::Popover};
+use ui_base::{components::handle_menu_key, drawing::popover::Popover, platform::keys::key_name};
 
 /// A clickable item in a menu of the cluster diagram.
 #[derive(Clone, Debug, Default)]
@@ -88,7 +88,18 @@ pub fn render_menu_popover(
     let on_close = menu.on_action.reform(|()| StageAction::Close);
     html! {
         <Popover key={open.element_key()} drawing={menu.stage.clone()} object={open.anchor_selector()}
-            others=".member-hit, .member-label, .wall-hit"
+            others=".learn-member, .learn-below, .learn-cut"
             {role} {label} {on_close} {onkeydown} {children} />
     }
+}
+
+/// Returns a key handler that lets Enter and Space press an SVG button.
+pub fn press_with_keys(on_press: Callback<()>) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        if matches!(key_name(&event).as_str(), "Enter" | " ") {
+            event.prevent_default();
+            event.stop_propagation();
+            on_press.emit(());
+        }
+    })
 }

@@ -1,9 +1,10 @@
-//! The parts of the cluster diagram: members, links, moving messages and menus.
+//! The parts of the cluster picture that `cluster` assembles: members, links, moving messages and menus.
 //!
-//! Two panels assemble them: `cluster`, and `stage` for *Messages*. Each
-//! adds its own annotations. This module knows neither panel.
+//! A fault that is injected here is entered as a `sim` command, so it is recorded as session input and
+//! appears in the console.
 
 pub mod controls;
+pub mod cut_gesture;
 pub mod flight;
 pub mod link;
 pub mod link_faults;
@@ -14,7 +15,6 @@ pub mod member;
 pub mod menu;
 pub mod message_glyph;
 pub mod message_menu;
-pub mod messages_switch;
 pub mod node_menu;
 pub mod overlay;
 pub mod partition_dialog;

@@ -243,7 +243,7 @@ fn render_link_row(
     let more = compact_item(
         "more",
         strings.more,
-        StageAction::Open(Overlay::Link(member_index, other)),
+        StageAction::Open(Overlay::LinkFaults(member_index, other)),
     );
     render_menu_row(&label, vec![cut, more])
 }

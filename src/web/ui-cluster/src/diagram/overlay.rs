@@ -17,8 +17,10 @@ pub enum Overlay {
     Machine(usize),
     /// The menu of the message with this ID. The clock is paused while it is open.
     Message(u64),
-    /// The menu of a directed link, given by the sender's and the receiver's index.
+    /// The short menu of the link between two members, which cuts or heals it.
     Link(usize, usize),
+    /// The menu with every fault of a directed link, given by the sender's and the receiver's index.
+    LinkFaults(usize, usize),
     /// The partition dialog, with a bitmask of the selected members.
     PartitionDialog(u32),
     /// The line that the user is dragging to cut links, given by its start and end.
@@ -35,15 +37,15 @@ impl Overlay {
     }
 
     /// Returns the Yew key that identifies the menu. The anchor alone is not enough, because a
-    /// member has two menus.
+    /// member and a link each have several menus.
     #[must_use]
     pub fn element_key(self) -> String {
-        let machine = if matches!(self, Self::Machine(_)) {
-            "machine "
-        } else {
-            ""
+        let prefix = match self {
+            Self::Machine(_) => "machine".to_owned(),
+            Self::LinkFaults(from, _) => from.to_string(),
+            _ => String::new(),
         };
-        format!("{machine}{}", self.anchor_selector())
+        prefix + &self.anchor_selector()
     }
 
     /// Returns a CSS selector for the element that the menu is anchored to, or an empty string if
@@ -54,8 +56,10 @@ impl Overlay {
             Self::Nothing | Self::CutLine(..) => String::new(),
             Self::Member(index) | Self::Machine(index) => format!("[data-member=\"{index}\"]"),
             Self::Message(id) => format!("[data-testid=\"msg-{id}\"] .message-hit"),
-            Self::Link(from, to) => format!("[data-link=\"{from}-{to}\"] circle"),
-            Self::PartitionDialog(_) => "[data-act=split]".to_owned(),
+            Self::Link(a, b) | Self::LinkFaults(a, b) => {
+                format!("[data-link=\"{}-{}\"] circle", a.min(b), a.max(b))
+            }
+            Self::PartitionDialog(_) => "[data-act=messages]".to_owned(),
         }
     }
 }

@@ -39,7 +39,8 @@ pub fn render_move_menu(
     )
 }
 
-pub fn render_fault_menu(context: &MenuContext<'_>, cluster: &Cluster) -> Html {
+/// With `offers_more`, a link's menu leads to its other faults and to the partition dialog.
+pub fn render_fault_menu(context: &MenuContext<'_>, cluster: &Cluster, offers_more: bool) -> Html {
     let strings = context.strings.picture();
     let entry = |deed: &'static str, label: &str, act| {
         render_menu_item(
@@ -76,6 +77,12 @@ pub fn render_fault_menu(context: &MenuContext<'_>, cluster: &Cluster) -> Html {
             )
         }
         Overlay::Link(a, b) => {
+            let more = [
+                ("more", strings.link_faults, Overlay::LinkFaults(a, b)),
+                ("split", strings.partition, Overlay::PartitionDialog(0)),
+            ];
+            let more = (more.into_iter().filter(|_| offers_more))
+                .map(|(deed, label, next)| entry(deed, label, StageAction::Open(next)));
             let (is_cut, a, b) = (
                 is_cut_between(cluster, a, b),
                 cluster.member_name(a),
@@ -91,7 +98,11 @@ pub fn render_fault_menu(context: &MenuContext<'_>, cluster: &Cluster) -> Html {
                 label,
                 StageAction::RunCommands(vec![format!("sim {verb} {a} {b}")]),
             );
-            render_menu(context, (strings.link)(a, b, is_cut), item)
+            render_menu(
+                context,
+                (strings.link)(a, b, is_cut),
+                [item].into_iter().chain(more).collect(),
+            )
         }
         _ => Html::default(),
     }

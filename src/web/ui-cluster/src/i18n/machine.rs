@@ -172,12 +172,6 @@ ui_base::texts! {
     /// asynchronous storage writes.
     queues: [&'static str; 2] = ["append queue", "apply queue"], ["待写", "待应用"];
 
-    /// The status line below a member with asynchronous storage. Takes the lengths of its append
-    /// and apply queues.
-    queued: fn(usize, usize) -> String =
-        |append, apply| format!("queued: {append} append, {apply} apply"),
-        |append, apply| format!("待写 {append}，待应用 {apply}");
-
     /// Legend: a clock with an offset or drift.
     legend_clock: &'static str = "clock skew or drift", "时钟偏移或漂移";
 

@@ -71,6 +71,8 @@ ui_base::texts! {
         |member, key| format!("{member} 已应用的值，也就是 get {key} --consistency=s 在这里的结果");
     cut_link: &'static str = "Cut this link", "切断这条链路";
     repair_link: &'static str = "Heal this link", "恢复这条链路";
+    link_faults: &'static str = "Delay, loss, one direction…", "延迟、丢包、单向切断…";
+    partition: &'static str = "Partition the cluster…", "网络分区…";
     leader_cut_off: fn(&str) -> String =
         |leader| format!("{leader} leads, but reaches no majority"),
         |leader| format!("Leader {leader} 连不上多数成员");

@@ -4,14 +4,8 @@ ui_base::texts! {
     /// Strings for the cluster diagram.
     pub struct Stage;
 
-    /// Accessible name of the diagram.
-    topology: &'static str = "Cluster topology", "集群拓扑";
-
     /// The legend's button and title.
     legend: &'static str = "Legend", "图例";
-
-    /// Button that clears every link, clock and disk fault.
-    heal_all: &'static str = "Heal all", "全部恢复";
 
     /// A member's accessible name. Takes its name, role and term.
     member: fn(&str, &str, u64) -> String =
@@ -27,52 +21,17 @@ ui_base::texts! {
     /// The label of the candidate role.
     candidate: &'static str = "candidate", "Candidate";
 
-    /// The label of the pre-candidate role.
-    pre_candidate: &'static str = "pre-candidate", "PreCandidate";
-
     /// The label of the learner (non-voting) role.
     learner: &'static str = "learner", "Learner";
 
     /// State of a member that was added but has never started.
     waiting: &'static str = "added", "已添加";
 
-    /// State of a member that was removed from the cluster.
-    removed: &'static str = "removed", "已移除";
-
-    /// Status line of a member that was added but has never started.
-    not_started: &'static str = "not started: run sim start", "未启动：请运行 sim start";
-
     /// State of a member whose process is not running.
     down: &'static str = "down", "已宕机";
 
-    /// State of a member whose process is suspended.
-    frozen: &'static str = "frozen", "已冻结";
-
-    /// Label before a peer port.
-    peer: &'static str = "peer", "peer";
-
-    /// Formats the leader's status line that counts down to the next heartbeat. Takes the
-    /// milliseconds left.
-    heartbeat_in: fn(u64) -> String =
-        |ms| format!("heartbeat in {ms} ms"),
-        |ms| format!("{ms} ms 后发送心跳");
-
-    /// A leader's status line when the clock is too fast for a countdown. Takes the heartbeat
-    /// interval in milliseconds.
-    heartbeat_every: fn(u64) -> String =
-        |ms| format!("heartbeat every {ms} ms"),
-        |ms| format!("心跳间隔 {ms} ms");
-
-    /// Names the last index of a member's log.
-    last_entry: fn(u64) -> String = |index| format!("last entry {index}"), |index| format!("最新条目 {index}");
-
-    /// Formats a member's election timer. Takes the milliseconds that are left.
+    /// Takes the milliseconds until a member's election timeout.
     timer: fn(u64) -> String =
-        |left| format!("election timeout in {left} ms"),
-        |left| format!("{left} ms 后选举超时");
-
-    /// Short form of `timer` for narrow layouts.
-    timer_short: fn(u64) -> String =
         |left| format!("timeout in {left} ms"),
         |left| format!("{left} ms 后超时");
 
@@ -81,25 +40,10 @@ ui_base::texts! {
         |name| format!("voted for {name}"),
         |name| format!("已投给 {name}");
 
-    /// Formats the status line of a lagging member. Takes the number of log entries that it is
-    /// missing.
-    behind: fn(u64) -> String =
-        |entries| match entries {
-            1 => "1 entry behind".to_owned(),
-            _ => format!("{entries} entries behind"),
-        },
-        |entries| format!("落后 {entries} 条");
-
     /// Formats a candidate's status line. Takes the number of votes granted and the number needed.
     votes: fn(usize, usize) -> String =
         |granted, needed| format!("{granted} of {needed} votes"),
         |granted, needed| format!("得票 {granted}/{needed}");
-
-    /// Status line of a frozen member.
-    stopped: &'static str = "process suspended", "进程已挂起";
-
-    /// Status line while the WAL is syncing.
-    syncing: &'static str = "syncing WAL", "WAL 刷盘中";
 
     /// A message's accessible name. Takes its type, payload, sender and recipient.
     message: fn(&str, &str, &str, &str) -> String =
@@ -138,43 +82,10 @@ ui_base::texts! {
         |count, from, to| format!("{count} messages, {from} to {to}"),
         |count, from, to| format!("{count} 条消息，{from} 到 {to}");
 
-    /// The label of a cut link. Takes the number of lost messages and the time of the cut.
-    lost_since: fn(u64, &str) -> String =
-        |lost, since| {
-            let s = if lost == 1 { "" } else { "s" };
-            format!("{lost} message{s} lost since {since}")
-        },
-        |lost, since| format!("自 {since} 起丢失 {lost} 条");
-
-    /// The label of a cut link that stalls messages. Takes their number and the time of the cut.
-    stalled_since: fn(usize, &str) -> String =
-        |count, since| {
-            let s = if count == 1 { "" } else { "s" };
-            format!("{count} message{s} stalled since {since}")
-        },
-        |count, since| format!("自 {since} 起滞留 {count} 条");
-
-    /// Short form of `stalled_since` for narrow layouts.
-    stalled: fn(usize) -> String = |count| format!("{count} waiting"), |count| format!("滞留 {count} 条");
-
-    /// Short form of `lost_since` for narrow layouts.
-    lost: fn(u64) -> String = |lost| format!("{lost} lost"), |lost| format!("丢失 {lost} 条");
-
     /// The label of a cut link that has not lost any messages yet. Takes the time of the cut.
     cut_since: fn(&str) -> String =
         |since| format!("cut since {since}"),
         |since| format!("自 {since} 起切断");
-
-    /// A partition's accessible name. The parameter lists the groups.
-    partition: fn(&str) -> String =
-        |groups| format!("Partition: {groups}"),
-        |groups| format!("网络分区：{groups}");
-
-    /// The accessible name of a link that is cut in one direction. Takes the sender and the
-    /// recipient.
-    one_way: fn(&str, &str) -> String =
-        |from, to| format!("Cut: {from} to {to}"),
-        |from, to| format!("切断：{from} 到 {to}");
 
     /// Accessible name of a member's menu.
     actions: fn(&str) -> String = |name| format!("{name} actions"), |name| format!("{name} 的操作");
@@ -268,10 +179,7 @@ ui_base::texts! {
 
     legend_heartbeat: &'static str = "heartbeat interval", "心跳间隔";
 
-    legend_cut: &'static str = "partition (each side is shaded)", "网络分区（两侧分别着色）";
-
-    /// The tooltip of a cut link.
-    click_heals: &'static str = "Click to heal", "点击恢复";
+    legend_cut: &'static str = "cut link", "被切断的链路";
 
     /// The label of the button for cutting links, and the title of its dialog.
     cut_links: &'static str = "Cut links", "切断链路";
@@ -408,8 +316,4 @@ ui_base::texts! {
 
     /// Legend: several messages drawn as one symbol with a count.
     legend_grouped: &'static str = "number of messages in flight on a link", "链路上正在传输的消息数";
-
-    legend_slow: &'static str =
-        "link with delay, loss, duplicates or reordering",
-        "有延迟、丢包、重复或乱序的链路";
 }

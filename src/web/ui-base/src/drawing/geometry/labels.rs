@@ -2,7 +2,7 @@
 
 use super::{
     Point, Rect, Size,
-    links::{Segment, lane_label_anchor, message_path_between},
+    links::{Segment, message_path_between},
     members::{Layout, Side},
 };
 use units::Arrange;
@@ -139,45 +139,18 @@ impl LabelPosition {
     }
 }
 
-/// The positions at which a link's label may be placed, as fractions of the link's length, in order
-/// of preference.
-const LANE_LABEL_FRACTIONS: [f64; 6] = [0.36, 0.5, 0.24, 0.64, 0.76, 0.14];
-/// The typical width of the label on a link between two members.
-const LANE_LABEL_WIDTH: f64 = 46.0;
-
-/// Returns the anchor and side of the label for each lane (a directed link between two members),
-/// avoiding members and other such labels where possible.
-#[must_use]
-pub fn place_lane_labels(layout: &Layout, lanes: &[(usize, usize)]) -> Vec<(Point, Side)> {
-    let mut occupied = layout.placer();
-    let place_label = |lane: &(usize, usize)| {
-        let candidates =
-            LANE_LABEL_FRACTIONS.map(|fraction| lane_label_anchor(layout, *lane, fraction));
-        let rect = |(at, side): (Point, Side)| text_bounds(at, side, LANE_LABEL_WIDTH);
-        let free = candidates
-            .into_iter()
-            .find(|spot| occupied.is_free(rect(*spot)));
-        let chosen = free.unwrap_or(candidates[0]);
-        occupied.labels.push(rect(chosen));
-        chosen
-    };
-    lanes.iter().map(place_label).collect()
-}
-
 /// Returns the position of each requested label, or `None` if it doesn't fit anywhere. Labels avoid
-/// each other, the members, all `messages`, and the labels of the member-to-member links in
-/// `lanes`.
+/// each other, the members, all `messages`, and the areas that are
+/// `taken`.
 #[must_use]
 pub fn place_message_labels(
     layout: &Layout,
     requests: &[LabelRequest],
     messages: &[Point],
-    lanes: &[(usize, usize)],
+    taken: &[Rect],
 ) -> Vec<Option<LabelPosition>> {
     let mut occupied = layout.placer();
-    let lane_labels = place_lane_labels(layout, lanes).into_iter();
-    let lane_labels = lane_labels.map(|(at, side)| text_bounds(at, side, LANE_LABEL_WIDTH));
-    occupied.labels.extend(lane_labels);
+    occupied.labels.extend(taken);
     let candidates: Vec<Vec<LabelPosition>> = requests
         .iter()
         .map(|requests| candidate_positions(&occupied, layout, requests))

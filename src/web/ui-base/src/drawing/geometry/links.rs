@@ -1,9 +1,6 @@
 //! Geometry of the links in the cluster diagram. A lane is one direction of a link.
 
-use super::{
-    Point, Rect, Size,
-    members::{Layout, Side},
-};
+use super::{Point, Rect, Size, members::Layout};
 
 /// The distance between a link and each of its two lanes.
 const LANE_OFFSET: f64 = 5.5;
@@ -89,53 +86,5 @@ pub fn message_path_between(layout: &Layout, from: usize, to: usize) -> Segment 
     Segment {
         start: at(inset),
         end: at(1.0 - inset),
-    }
-}
-
-/// Returns the anchor and side of the label for the message path from `from` to `to`. The label is
-/// at `fraction` of the path's length, on the side that faces away from the opposite path.
-pub fn lane_label_anchor(
-    layout: &Layout,
-    (from, to): (usize, usize),
-    fraction: f64,
-) -> (Point, Side) {
-    let lane = message_path_between(layout, from, to);
-    let direction = lane.start.direction_to(lane.end);
-    // Each lane is offset to the left of its direction of travel.
-    let outward = Point::new(direction.y, -direction.x);
-    let at = lane
-        .point_at(fraction)
-        .translated(outward.x * 9.0, outward.y * 9.0);
-    let side = if outward.x > 0.4 {
-        Side::Right
-    } else if outward.x < -0.4 {
-        Side::Left
-    } else {
-        Side::Middle
-    };
-    (
-        at.translated(0.0, if outward.y > 0.4 { 10.0 } else { 2.0 }),
-        side,
-    )
-}
-
-/// Returns the SVG path through a group of members that can still reach each other. It is drawn as
-/// a stroke behind them.
-pub fn group_outline_path(layout: &Layout, group: &[usize]) -> String {
-    let points: Vec<Point> = group
-        .iter()
-        .filter_map(|member| layout.members.get(*member))
-        .copied()
-        .collect();
-    let mut path = String::new();
-    for (index, point) in points.iter().enumerate() {
-        path.push(if index == 0 { 'M' } else { 'L' });
-        path.push_str(&point.to_svg_coords());
-    }
-    match points.len() {
-        0 => String::new(),
-        // Some browsers don't draw a zero-length stroke.
-        1 => path + "h0.1",
-        _ => path + "Z",
     }
 }

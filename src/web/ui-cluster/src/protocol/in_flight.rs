@@ -7,9 +7,9 @@
 use crate::diagram::flight::FlightPath;
 use session::view::{Cluster, Message, MessageKind};
 use ui_base::drawing::geometry::{
-    Point,
+    Point, Rect,
     labels::{self, LabelPosition, LabelRequest},
-    members::Layout,
+    members::{Layout, MIN_FONT},
     text,
 };
 use units::Micros;
@@ -60,12 +60,12 @@ pub struct MessageLabel {
 }
 
 /// Returns an optional label for each message, positioned for time `now`. On each direction of a
-/// link, only the newest message with label text gets a label. `faulty_lanes` lists the link
-/// directions that already have a fault label beside them.
+/// link, only the newest message with label text gets a label. `taken` has the areas of the
+/// links' own labels.
 pub fn place_message_labels(
     layout: &Layout,
     messages: &[Message],
-    faulty_lanes: &[(usize, usize)],
+    taken: &[Rect],
     now: Micros,
     reduced_motion: bool,
 ) -> Vec<Option<MessageLabel>> {
@@ -87,7 +87,7 @@ pub fn place_message_labels(
         Some(LabelRequest {
             lane: (message.from, message.to),
             position: *at,
-            width: text::mono_width(text.as_ref()?, 11.5),
+            width: text::mono_width(text.as_ref()?, MIN_FONT),
             is_held: message.held.is_some(),
         })
     };
@@ -98,7 +98,7 @@ pub fn place_message_labels(
         .filter_map(requests);
     let requests: Vec<LabelRequest> = requests.collect();
     let mut placements =
-        labels::place_message_labels(layout, &requests, &positions, faulty_lanes).into_iter();
+        labels::place_message_labels(layout, &requests, &positions, taken).into_iter();
     let label = |text: Option<String>| {
         let text = text?;
         let spot = placements.next().flatten();

@@ -8,10 +8,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
-use super::{PointerState, keyboard::handle_cluster_diagram_key};
 use crate::{
     diagram::{
         link_faults::{connected_groups, describe_quorums, format_groups, is_cut},
+        node_menu::MemberAction,
         overlay::{Overlay, StageAction},
     },
     i18n::ClusterStrings as _,
@@ -19,7 +19,11 @@ use crate::{
 use session::view::Cluster;
 use ui_base::{
     drawing::geometry::{
-        Point, Size, cut::crossed_links, links::svg_line_path, members::Layout, svg_number, text,
+        Point, Size,
+        cut::crossed_links,
+        links::svg_line_path,
+        members::{Layout, MIN_FONT},
+        svg_number, text,
     },
     i18n::Strings,
     platform::keys::key_name,
@@ -95,7 +99,7 @@ pub fn render_cut_preview(
     };
     let width = captions
         .iter()
-        .map(|text| text::sans_width(text, 12.5))
+        .map(|text| text::sans_width(text, MIN_FONT))
         .fold(0.0, f64::max)
         + 16.0;
     let height = 18.0 * captions.len() as f64 + 8.0;
@@ -138,7 +142,13 @@ fn is_on_member_or_message(event: &PointerEvent) -> bool {
     let target = event
         .target()
         .and_then(|target| target.dyn_into::<Element>().ok());
-    target.is_some_and(|target| target.closest(".member, .message").ok().flatten().is_some())
+    target.is_some_and(|target| {
+        target
+            .closest(".learn-member, .member-menu, .message")
+            .ok()
+            .flatten()
+            .is_some()
+    })
 }
 
 /// The pointer and keyboard event handlers of the cluster diagram's SVG element.
@@ -159,15 +169,15 @@ pub struct PointerEvents {
 /// buttons, and presses on members or messages.
 fn pointer_down_handler(
     drawing: &NodeRef,
-    pointer_state: &Rc<RefCell<PointerState>>,
+    pressed_at: &Rc<RefCell<Option<Point>>>,
     canvas_size: Size,
 ) -> Callback<PointerEvent> {
-    let (pointer_state, drawing) = (pointer_state.clone(), drawing.clone());
+    let (pressed_at, drawing) = (pressed_at.clone(), drawing.clone());
     Callback::from(move |event: PointerEvent| {
         let is_primary_button = event.button() == 0 && event.pointer_type() != "touch";
         let at = pointer_to_canvas(&event, &drawing, canvas_size)
             .filter(|_| is_primary_button && !is_on_member_or_message(&event));
-        pointer_state.borrow_mut().pressed_at = at;
+        *pressed_at.borrow_mut() = at;
     })
 }
 
@@ -180,24 +190,36 @@ fn capture_pointer(drawing: &NodeRef, event: &PointerEvent) {
     }
 }
 
+/// Returns what a key does to the member that has the focus.
+fn member_shortcut(event: &KeyboardEvent, view: &Cluster) -> Option<StageAction> {
+    let target = event.target_dyn_into::<Element>()?;
+    let member = target.get_attribute("data-member")?.parse().ok()?;
+    match key_name(event).as_str() {
+        _ if event.ctrl_key() || event.meta_key() || event.alt_key() => None,
+        "m" | "M" => Some(StageAction::Open(Overlay::Member(member))),
+        key => Some(MemberAction::from_shortcut(key)?.to_stage_action(view, member)),
+    }
+}
+
 /// Creates the event handlers for the cluster diagram's SVG element. Touch input scrolls the page
-/// instead of cutting links, so touch users have to use the partition dialog.
+/// instead of cutting links, so touch users have to use the partition dialog. `pressed_at` holds the
+/// point from which a drag may start.
 pub fn pointer_handlers(
     view: &Rc<Cluster>,
     layout: &Rc<Layout>,
     drawing: &NodeRef,
-    pointer_state: &Rc<RefCell<PointerState>>,
+    pressed_at: &Rc<RefCell<Option<Point>>>,
     open: Overlay,
     on_action: &Callback<StageAction>,
 ) -> PointerEvents {
     let canvas_size = layout.size;
     let current_line = open.cut_line();
     let moved = {
-        let (pointer_state, drawing, on_action) =
-            (pointer_state.clone(), drawing.clone(), on_action.clone());
+        let (pressed_at, drawing, on_action) =
+            (pressed_at.clone(), drawing.clone(), on_action.clone());
         Callback::from(move |event: PointerEvent| {
             let (start, at) = (
-                pointer_state.borrow().pressed_at,
+                *pressed_at.borrow(),
                 pointer_to_canvas(&event, &drawing, canvas_size),
             );
             let (Some(start), Some(at)) = (start, at) else {
@@ -213,9 +235,9 @@ pub fn pointer_handlers(
         })
     };
     let stop = {
-        let (pointer_state, on_action) = (pointer_state.clone(), on_action.clone());
+        let (pressed_at, on_action) = (pressed_at.clone(), on_action.clone());
         move || {
-            pointer_state.borrow_mut().pressed_at = None;
+            *pressed_at.borrow_mut() = None;
             if current_line.is_some() {
                 on_action.emit(StageAction::Close);
             }
@@ -239,18 +261,19 @@ pub fn pointer_handlers(
         let stop = stop.clone();
         Callback::from(move |_: PointerEvent| stop())
     };
-    let (view, scene, on_action) = (view.clone(), drawing.clone(), on_action.clone());
+    let (view, on_action) = (view.clone(), on_action.clone());
     let key = Callback::from(move |event: KeyboardEvent| {
         if key_name(&event) == "Escape" && current_line.is_some() {
             event.prevent_default();
             event.stop_propagation();
             stop();
-        } else if handle_cluster_diagram_key(&event, &view, &scene, &on_action).is_some() {
+        } else if let Some(action) = member_shortcut(&event, &view) {
+            on_action.emit(action);
             event.prevent_default();
         }
     });
     PointerEvents {
-        down: pointer_down_handler(drawing, pointer_state, canvas_size),
+        down: pointer_down_handler(drawing, pressed_at, canvas_size),
         moved,
         up,
         cancel,

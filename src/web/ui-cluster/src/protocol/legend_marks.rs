@@ -14,7 +14,7 @@ use ui_base::{
 };
 
 /// Renders the legend section for the store diagram.
-pub fn render_store_section(strings: &'static Strings) -> Html {
+pub(super) fn render_store_section(strings: &'static Strings) -> Html {
     let strings = strings.store_legend();
     let (origin, area) = (Point::new(0.0, 0.0), centered_rect(-9.0, 9.0, 0.0, 12.0));
     let value = |class| {

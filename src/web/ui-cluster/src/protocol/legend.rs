@@ -129,6 +129,7 @@ fn render_message_section(strings: &'static Strings) -> Html {
 }
 
 fn render_member_section(strings: &'static Strings) -> Html {
+    let leaderless = strings.picture().leaderless;
     let (strings, machine) = (strings.stage(), strings.machine());
     let role = |role: Role, term, name: &'static str| {
         render_glossary_entry(render_role_glyph(role, Power::Up, 6.5), term, name)
@@ -143,24 +144,17 @@ fn render_member_section(strings: &'static Strings) -> Html {
                 { role(Role::Leader, FieldTerm::Leader, strings.leader) }
                 { role(Role::Follower, FieldTerm::Follower, strings.follower) }
                 { render_glossary_entry(render_state_glyph("learner", 6.5), FieldTerm::Learner, strings.learner) }
-                { role(Role::PreCandidate, FieldTerm::PreCandidate, strings.pre_candidate) }
+                { role(Role::PreCandidate, FieldTerm::PreCandidate, leaderless) }
                 { role(Role::Candidate, FieldTerm::Candidate, strings.candidate) }
                 { render_legend_entry(render_role_glyph(Role::Follower, Power::Down, 6.5), strings.down) }
                 { render_legend_entry(render_state_glyph("waiting", 6.5), strings.waiting) }
-                { render_legend_entry(render_state_glyph("removed", 6.5), strings.removed) }
-                { render_legend_entry(html! { <path class="badge-frozen" d="M-3-5v10M3-5v10" /> },
-                    strings.frozen) }
                 { render_glossary_entry(ring("election"), FieldTerm::ElectionTimer, strings.legend_timer) }
                 { render_glossary_entry(ring("heartbeat"), FieldTerm::Heartbeat, strings.legend_heartbeat) }
-                { render_glossary_entry(html! { <path class="badge-sync"
-                    d="M-5-5h10v10h-10zM-2.5-5v3.5h5v-3.5" /> }, FieldTerm::Wal, strings.syncing) }
                 { render_legend_entry(html! { <g class="badge-sync" data-disk="full">
                     { render_disk_icon("full") }</g> }, machine.legend_disk) }
                 { render_legend_entry(html! { <g class="badge-clock">{ render_clock_icon() }</g> },
                     machine.legend_clock) }
                 { render_legend_entry(render_cut_mark(Point::default(), 7.0), strings.legend_cut) }
-                { render_legend_entry(html! { <path class="lane" data-faulty="true" d="M-8 0H8" /> },
-                    strings.legend_slow) }
             </ul>
         </section>
     }

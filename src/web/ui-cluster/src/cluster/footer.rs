@@ -1,18 +1,43 @@
-//! *Kill the leader* and *Repair everything*, in the footer of the playground's cluster picture.
+//! The footer of the playground's cluster picture: *Messages*, the status line and the fault buttons.
 
 use yew::prelude::*;
 
-use crate::i18n::ClusterStrings as _;
+use crate::{i18n::ClusterStrings as _, protocol::legend};
 use session::view::{Cluster, Power};
 use sim::MembershipState;
 use ui_base::{
-    components::{Button, Size},
+    command::LayoutCommand,
+    components::{Button, Size, Target, Variant},
     platform::browser,
 };
-use ui_host::PanelProps;
+use ui_host::{PanelProps, faults::can_heal};
+
+/// The width below which the status line has a row of its own.
+const ONE_ROW_WIDTH: f64 = 600.0;
+
+pub(super) fn render_footer(
+    pane: &PanelProps,
+    shows_protocol: bool,
+    width: f64,
+    status: Html,
+) -> Html {
+    let (host, words) = (&pane.host, pane.words);
+    html! {
+        <div class="cluster-foot" data-rows={if width < ONE_ROW_WIDTH { "2" } else { "1" }}>
+            <Button size={Size::Small} act="messages" is_pressed={shows_protocol} title={words.app.messages_help}
+                onclick={host.on_click(LayoutCommand::ShowMessages(!shows_protocol))}>{ words.app.messages }</Button>
+            if shows_protocol {
+                <Button size={Size::Small} variant={Variant::Quiet} target={Target::Dialog(legend::ID)}>{ words.stage().legend }</Button>
+                { legend::render_legend(words) }
+            }
+            { status }
+            <span class="cluster-foot__faults">{ render_fault_buttons(pane, &host.cluster()) }</span>
+        </div>
+    }
+}
 
 /// The row is aligned to its end, so *Kill* stays in place when *Repair* appears before it.
-pub(super) fn render_fault_buttons(pane: &PanelProps, cluster: &Cluster) -> Html {
+fn render_fault_buttons(pane: &PanelProps, cluster: &Cluster) -> Html {
     let (words, repairs) = (pane.words.picture(), commands_to_repair(cluster));
     let (needs_repair, has_leader) = (!repairs.is_empty(), cluster.leader.is_some());
     let host = pane.host.clone();
@@ -39,9 +64,8 @@ pub(super) fn render_fault_buttons(pane: &PanelProps, cluster: &Cluster) -> Html
     }
 }
 
-/// Returns the commands that heal all cut links and restart or thaw every stopped member.
+/// Returns the commands that heal every fault and restart or thaw every stopped member.
 fn commands_to_repair(cluster: &Cluster) -> Vec<String> {
-    let is_cut = cluster.links.iter().any(|link| link.cut_since.is_some());
     let members = cluster
         .members
         .iter()
@@ -51,7 +75,7 @@ fn commands_to_repair(cluster: &Cluster) -> Vec<String> {
         Power::Down => Some(format!("sim restart {}", member.name)),
         Power::Frozen => Some(format!("sim thaw {}", member.name)),
     });
-    is_cut
+    can_heal(cluster)
         .then(|| "sim heal".to_owned())
         .into_iter()
         .chain(starts)

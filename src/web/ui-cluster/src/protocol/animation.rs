@@ -8,29 +8,26 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{in_flight, message::label_attributes, ring};
-use crate::diagram::{
-    flight::{FlightPath, animate_messages},
-    link_faults::degraded_link_directions,
-};
+use crate::diagram::flight::{FlightPath, animate_messages};
 use raft::Role;
 use session::view::{Cluster, Member};
 use ui_base::{
-    drawing::geometry::{circle_dash_array, members::Layout},
+    drawing::geometry::{Rect, circle_dash_array, members::Layout},
     platform::browser,
 };
 use ui_host::host::motion::AnimationFrame;
 
-/// Updates the messages and timer rings for one animation frame. `last_rings` caches each ring's
+/// Updates the messages and timer rings for one animation frame. `taken` has the areas of the links' labels. `last_rings` caches each ring's
 /// dash pattern and warning state, so that the rings are updated only when one changes.
 pub fn animate_frame(
     frame: &AnimationFrame,
     view: &Cluster,
-    layout: &Layout,
+    (layout, taken): (&Layout, &[Rect]),
     (drawing, messages): &(NodeRef, NodeRef),
     last_rings: &mut Vec<(String, bool)>,
 ) {
     if !view.messages.is_empty() {
-        move_messages(frame, view, layout, messages);
+        move_messages(frame, view, layout, taken, messages);
     }
     let rings = view.members.iter().filter_map(|member| {
         let (progress, heartbeat) = (
@@ -50,17 +47,22 @@ pub fn animate_frame(
 }
 
 /// Moves each message and its label to their positions for this frame.
-fn move_messages(frame: &AnimationFrame, view: &Cluster, layout: &Layout, messages: &NodeRef) {
+fn move_messages(
+    frame: &AnimationFrame,
+    view: &Cluster,
+    layout: &Layout,
+    taken: &[Rect],
+    messages: &NodeRef,
+) {
     let (single, _) = in_flight::separate_messages_from_crowded_links(view);
     let path = |message| FlightPath::of_message(layout, message);
     animate_messages(messages, &Vec::from_iter(single.iter().map(path)), frame);
     if let Some(group) = messages.cast::<Element>() {
         let children = group.children();
-        let faulty = degraded_link_directions(view);
         let labels = in_flight::place_message_labels(
             layout,
             &single,
-            &faulty,
+            taken,
             frame.now,
             frame.reduced_motion,
         );

@@ -3,9 +3,10 @@
 
 use yew::prelude::*;
 
+use crate::i18n::ClusterStrings as _;
 use raft::Role;
-use session::view::{Member, Power};
-use ui_base::drawing::geometry;
+use session::view::{Cluster, Member, Power};
+use ui_base::{drawing::geometry, i18n::Strings};
 use units::Micros;
 
 /// The fraction of the election timeout after which the ring is drawn as a warning.
@@ -68,6 +69,24 @@ pub fn timer_progress(member: &Member, now: Micros) -> Option<f64> {
     Some(((f64::from(member.election_elapsed) + tick_fraction) / timeout).min(1.0))
 }
 
+/// Describes a member's part in an election, or else the time until its election timeout.
+pub fn describe_timer(view: &Cluster, index: usize, strings: &'static Strings) -> Option<String> {
+    let (member, strings) = (&view.members[index], strings.stage());
+    let ticks = (member.election_timeout)
+        .saturating_sub(elapsed_ticks_without_flicker(member.election_elapsed));
+    match (member.role, member.vote) {
+        _ if member.power != Power::Up => None,
+        (Role::Leader, _) => None,
+        (Role::Candidate | Role::PreCandidate, _) => {
+            Some((strings.votes)(member.votes.len(), view.voters / 2 + 1))
+        }
+        (Role::Follower, Some(vote)) => Some((strings.voted)(view.member_name(vote))),
+        (Role::Follower, None) => {
+            (!has_no_timer(member)).then(|| (strings.timer)(member.tick.as_ms() * u64::from(ticks)))
+        }
+    }
+}
+
 /// Returns the SVG path of one of the `ticks` marks that divide the ring.
 fn tick_mark_path(radius: f64, index: u32, ticks: u32) -> String {
     let angle = std::f64::consts::TAU * f64::from(index) / f64::from(ticks);
@@ -93,7 +112,6 @@ pub fn render_timer_ring(radius: f64, progress: f64, timeout: Option<u32>) -> Ht
     };
     html! {
         <g class="ring" transform="rotate(-90)">
-            <circle class="ring-ground" r={r.clone()} />
             <circle class="ring-run" {r} data-timer={timer}
                 data-late={is_near_timeout(is_heartbeat, progress).to_string()}
                 stroke-dasharray={geometry::circle_dash_array(radius, progress)} />
