@@ -66,7 +66,7 @@ pub fn render_member_body(
     let (font, pitch) = (layout.font_size, layout.font_size * 1.16);
     let offset = |line: usize, details: usize| (line as f64 - details as f64 / 2.0) * pitch;
     let fitting_size = |line: usize, text: &str| {
-        let size = layout.inner_width(offset(line, details.len())) / text::word_width(text, 1.0);
+        let size = layout.inner_width(offset(line, details.len())) / text::sans_width(text, 1.0);
         (size >= MIN_FONT).then_some(size.min(font))
     };
     let shown = (1..).zip(details);

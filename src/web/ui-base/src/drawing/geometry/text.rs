@@ -1,31 +1,47 @@
-//! Estimates text widths without measuring them in the DOM, and shortens text to fit.
+//! Computes text widths from the metrics of the shipped fonts, without measuring in the DOM, and shortens
+//! text to fit.
 //!
-//! System fonts differ, so the estimates err on the wide side to avoid clipping.
+//! All advances are in thousandths of an em. `tests/browser/font-metrics.spec.mjs` compares them with the fonts.
 
-/// Estimates the width of a text in the app's sans-serif font at `size` pixels.
+/// The advances of Inter's printable ASCII characters at weight 600, the heaviest that a label has.
+const SANS_ADVANCES: [u16; 95] = [
+    252, 321, 523, 644, 650, 1004, 663, 326, 373, 373, 540, 673, 319, 465, 319, 379, 660, 423, 623,
+    636, 666, 612, 640, 576, 640, 640, 319, 329, 673, 673, 673, 543, 999, 728, 659, 737, 722, 605,
+    588, 749, 746, 277, 580, 703, 565, 922, 759, 769, 645, 773, 652, 650, 660, 736, 728, 1020, 720,
+    713, 652, 373, 379, 373, 481, 469, 351, 574, 624, 583, 624, 591, 389, 625, 612, 262, 262, 569,
+    262, 900, 612, 609, 624, 624, 397, 549, 353, 612, 587, 839, 569, 588, 566, 455, 359, 455, 673,
+];
+/// The advance of every character of JetBrains Mono.
+const MONO_ADVANCE: u16 = 600;
+/// The advance that is assumed for any other half-width character, such as an accented letter.
+const OTHER_ADVANCE: u16 = 680;
+const FULL_ADVANCE: u16 = 1_000;
+/// Added to a half-width character's advance, which some systems round to whole pixels.
+const ROUNDING: u16 = 10;
+
+fn width(text: &str, size: f64, advance: fn(char) -> u16) -> f64 {
+    let advances = text.chars().map(|ch| match is_full_width(ch) {
+        true => f64::from(FULL_ADVANCE),
+        false => f64::from(advance(ch) + ROUNDING),
+    });
+    advances.map(|advance| advance / 1_000.0).sum::<f64>() * size
+}
+
+/// Returns the width of a text in the app's sans-serif font at `size` pixels. All digits count as wide
+/// as a zero, so that a label that counts keeps its size.
 pub fn sans_width(text: &str, size: f64) -> f64 {
-    text.chars()
-        .map(|ch| if is_full_width(ch) { 1.0 } else { 0.57 })
-        .sum::<f64>()
-        * size
+    width(text, size, |ch| match ch {
+        '0'..='9' => SANS_ADVANCES['0' as usize - ' ' as usize],
+        ' '..='~' => SANS_ADVANCES[ch as usize - ' ' as usize],
+        '…' | '→' => FULL_ADVANCE,
+        '·' => SANS_ADVANCES['.' as usize - ' ' as usize],
+        _ => OTHER_ADVANCE,
+    })
 }
 
-/// Like [`sans_width`], but closer, for a word that must fit inside a shape.
-pub fn word_width(word: &str, size: f64) -> f64 {
-    let width = |ch| match ch {
-        _ if is_full_width(ch) => 1.0,
-        'f' | 'i' | 'j' | 'l' | 'r' | 't' => 0.33,
-        _ => 0.6,
-    };
-    word.chars().map(width).sum::<f64>() * size
-}
-
-/// Estimates the width of a text in the app's monospace font at `size` pixels.
+/// Returns the width of a text in the app's monospace font at `size` pixels.
 pub fn mono_width(text: &str, size: f64) -> f64 {
-    text.chars()
-        .map(|ch| if is_full_width(ch) { 1.0 } else { 0.61 })
-        .sum::<f64>()
-        * size
+    width(text, size, |_| MONO_ADVANCE)
 }
 
 /// Whether a character is full width: Han, kana, hangul, full-width forms or emoji.
