@@ -21,11 +21,16 @@ const LEARN_WINDOWS = [
   ["(min-height: 800px)", [363, 539], [606, 559]],
   ["all", [343, 352], [573, 372]],
 ];
-/** Windows that the playground is drawn for. In the first range, the store is below its narrow width of 520 px
-    (src/web/ui-store/src/store/layout.rs), and needs a different height. Other windows use the default sizes. */
+/** Windows that the playground is drawn for: one for each arrangement of src/web/ui-state/src/frame/playground.rs,
+    with the size of a window that has it. Its places then fit the whole range. */
 const PLAYGROUND_WINDOWS = [
-  ["(min-width: 720px) and (max-width: 944px) and (orientation: landscape)", [460, 100]],
-  ["all"],
+  ["(max-width: 559px), (max-width: 719px) and (orientation: portrait)", [390, 750]],
+  ["(max-width: 999px) and (orientation: portrait)", [768, 1024]],
+  ["(max-width: 719px)", [667, 375]],
+  ["(max-width: 779px), (max-width: 899px) and (max-height: 423px)", [844, 390]],
+  ["(max-width: 899px)", [880, 600]],
+  ["(max-height: 423px)", [932, 400]],
+  ["all", [1366, 700]],
 ];
 /** The store and cluster pictures, in the order of a window's sizes. */
 const PICTURE_SELECTORS = [".store-body", ".learn-cluster > div"];
@@ -59,6 +64,8 @@ function browser(language, asked, mode) {
     Window: isWindow,
     ResizeObserver,
     document,
+    innerWidth: 1366,
+    innerHeight: 700,
     location: { href: "http://localhost/" },
     history: { state: null, replaceState() {} },
     navigator: { languages: [language] },
@@ -109,14 +116,17 @@ async function startApp(dist, glue, name) {
 
 /** The first screen of a mode, with its markup changes for each window that lists sizes. */
 async function pictureIn(mode, windows, language, dist, glue) {
-  const { document, observers } = browser(language, () => false, mode);
+  const { document, listeners, observers } = browser(language, () => false, mode);
   await startApp(dist, glue, `${mode}-${language}`);
   const markup = () => document.body.innerHTML.replaceAll(" style=", " data-style=");
   const tags = markup();
   const shapes = [];
   for (const [query, ...sizes] of windows) {
     for (const [nth, [width, height]] of sizes.entries()) {
-      observers[0].hears([{ target: document.querySelector(PICTURE_SELECTORS[nth]), contentRect: { width, height } }]);
+      if (mode === "workbench") {
+        Object.assign(globalThis, { innerWidth: width, innerHeight: height });
+        for (const hears of listeners.resize) hears({ timeStamp: shapes.length + 1 });
+      } else observers[0].hears([{ target: document.querySelector(PICTURE_SELECTORS[nth]), contentRect: { width, height } }]);
       await drawn();
     }
     shapes.push([query, sizes.length ? changes(tags, markup()) : []]);

@@ -88,7 +88,7 @@ const mentionsHas = (node) => !!node && (/:has\(/i.test(node.selector ?? "") || 
 const messages = stylelint.utils.ruleMessages(RULE_NAME, {
   rejected: (container) =>
     `Unexpected :has() on "${container}", which makes the browser recheck the whole page after every change. ` +
-    "Select by an attribute, such as data-layout, or move :has() to a smaller element.",
+    "Select by an attribute, such as data-tab, or move :has() to a smaller element.",
 });
 
 /** @type {import("stylelint").RuleBase<string[]>} */

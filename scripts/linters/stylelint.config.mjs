@@ -31,6 +31,5 @@ export default {
       "min-width": ["560px", "1700px"],
     },
     "media-feature-name-disallowed-list": ["/height$/"],
-    "at-rule-disallowed-list": ["container"],
   },
 };

@@ -107,8 +107,8 @@ export const SCENARIOS = {
         "click .header a:nth-child(4)",
         "click .header a:nth-child(2)",
         "click [data-act=messages]",
-        "click [popovertarget=details-menu]",
-        "click [data-act=tab-leases]",
+        "click #tab-log",
+        "click #tab-heap",
       ],
     },
     {

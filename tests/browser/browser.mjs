@@ -10,6 +10,7 @@ import { serve } from "../../scripts/server.mjs";
 import { distPath } from "./build.mjs";
 import { findChromium } from "./chromium.mjs";
 import { watchErrors } from "./page-errors.mjs";
+import { watchPlaces } from "./steadiness.mjs";
 
 export const ROOT = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 
@@ -58,6 +59,7 @@ export async function watchedPage(browser, base, { mode, ...options } = {}) {
       // Some frames may store nothing.
     }
   }, mode);
+  await page.addInitScript(watchPlaces);
   const troubles = watchErrors(page, base);
   const requests = [];
   page.on("request", (request) => requests.push(request.url()));

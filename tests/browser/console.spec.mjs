@@ -128,7 +128,8 @@ test("console: find, copy, history, an editor and a program that reads input", a
   await keyboard.press("Escape");
   await expect(user.prompt()).toBeFocused();
 
-  await user.shellMenu("Copy commands and output");
+  await user.share();
+  await user.chooseExport("Copy the console");
   const lines = Array.from({ length: 500 }, (_, index) => `line${index + 1}\n`).join("");
   await expect
     .poll(() => user.page.evaluate(() => navigator.clipboard.readText()))

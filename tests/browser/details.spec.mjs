@@ -1,4 +1,4 @@
-// What the playground shows of Raft, and what its Details menu opens.
+// What the playground shows of Raft, and what its tabs show.
 
 import { violations } from "./axe.mjs";
 import { drop, snapshot } from "./databases.mjs";
@@ -28,9 +28,8 @@ test("details: a member shows its term and its own revision, apart from an uncom
   await expect(page.locator(".learn-below .uncommitted + text")).toHaveText("x = lost");
   await expect(user.byTestId("node-infra1")).toContainText("term 2");
   await expect(user.byTestId("node-infra3")).toContainText("term 3");
-  await user.chooseDetails("logs");
+  await user.showTab("log");
   await expect(page.locator(".log")).toContainText("put x 2");
-  await expect(page.locator(".log")).not.toContainText("internal");
   await user.leave();
 });
 
@@ -60,10 +59,8 @@ test("details: renewals add no lines, and a row opens its lease", async ({ brows
   await user.exec("etcdctl put last 1");
   await expect(user.page.getByRole("log")).toContainText("put last");
   await expect(user.page.getByRole("log").getByText("keepalived")).toHaveCount(2);
-  await user.chooseDetails("heap");
+  await user.showTab("heap");
   await expect(user.byTestId("lease-heap")).toContainText("Lease A");
-  await user.button("Close Lease heap").click();
-  await expect(user.page.locator(".lease-heap, .log")).toHaveCount(0);
   await user.leave();
 });
 
@@ -74,14 +71,13 @@ for (const [name, query, options] of [
 ]) {
   test(`details: each tab has room on ${name}`, async ({ browser, appUrl }) => {
     const user = await open(browser, appUrl, `&scene=discovery${query}`, options);
-    for (const tab of ["revisions", "leases", "watchers", "storage", "decisions", "request", "checks", "time"]) {
+    for (const tab of ["log", "heap", "storage", "time", "checks"]) {
       await user.showTab(tab);
-      await expect(user.byTestId("inspector")).toBeInViewport({ ratio: 0.99 });
-      expect((await user.byTestId("inspector").boundingBox()).height, tab).toBeGreaterThan(tab === "time" ? 220 : 300);
+      const picture = user.page.getByRole("tabpanel");
+      await expect(picture).toBeInViewport({ ratio: 0.99 });
+      expect((await picture.boundingBox()).height, tab).toBeGreaterThan(220);
+      if (options === PHONE) expect(await violations(user.page), tab).toEqual([]);
     }
-    expect(await violations(user.page)).toEqual([]);
-    await user.button("Close Details").click();
-    await expect(user.byTestId("inspector")).toHaveCount(0);
     await user.leave();
   });
 }
@@ -101,12 +97,12 @@ test("details: the playground steps, shows messages and opens a second shell", a
   await user.leave();
 });
 
-test("details: a lesson's cluster has them too, and closing them returns to the step", async ({ browser, appUrl }) => {
+test("details: a lesson's cluster has the tabs too, which lead back to the step", async ({ browser, appUrl }) => {
   const user = await Learner.open(browser, appUrl, { query: "&lesson=partition&goto=2", ...LAPTOP });
   await user.button("Menu").click();
-  await user.page.getByRole("menuitem", { name: "Details" }).click();
+  await user.page.getByRole("menuitem", { name: "Look inside" }).click();
   await expect(user.byTestId("rev-2-0")).toBeVisible();
-  await user.button("Close Details").click();
+  await user.button("Back to the lesson").click();
   await user.atStep(2);
   await user.leave();
 });

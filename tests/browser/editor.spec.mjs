@@ -92,7 +92,7 @@ test("editor: a phone shows the output after Run, and returns to the same line",
   await user.button("Run").tap();
   await expect(user.page.locator(".row", { hasText: "21 two" })).toBeVisible();
   await expect(line).toBeHidden();
-  await user.button("Back to the code").tap();
+  await user.goButton().tap();
   await expect(line).toBeInViewport();
   await user.leave();
 });

@@ -140,8 +140,9 @@ test("store: a small service fits, and beyond that its hidden rows are counted",
   await user.exec("for key in /config/a /config/b /jobs/a /jobs/b; do etcdctl put $key x; done");
   await expect(user.page.locator(".store-key")).toHaveCount(7);
   await expect(above.or(below)).toHaveCount(0);
-  await user.chooseDetails("heap");
+  await user.showTab("heap");
   await expect(user.byTestId("lease-heap").locator("[data-renewal=active]")).toHaveCount(2);
+  await user.showTab("store");
 
   await user.exec("for key in {a..z}; do etcdctl put $key x; done");
   await above.click();
@@ -154,7 +155,7 @@ test("inspector: a member shows its Raft log, and its fault buttons act at once"
   const user = await open(browser, appUrl, "&scene=config");
   const inspector = user.byTestId("selection");
   await user.page.locator('.learn-cluster [data-member="2"]').click();
-  await expect(inspector.getByRole("listitem").first()).toHaveText(/term 2put \/config\/app\s*rev 6$/);
+  await expect(inspector.getByRole("listitem").filter({ hasText: "term 2" }).first()).toHaveText(/term 2put \/config\/app\s*rev 6$/);
   await inspector.getByRole("button", { name: "Kill" }).click();
   await expect(inspector.getByRole("button", { name: "Restart" })).toBeVisible();
   await expect(user.prompt()).toHaveValue("");

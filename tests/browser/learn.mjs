@@ -24,11 +24,6 @@ export class Learner extends Visitor {
     return this.page.locator(".header").getByRole("link", { name, exact: true });
   }
 
-  async chooseFromMenu(name) {
-    await this.page.locator("[popovertarget=menu]:visible").click();
-    await this.page.getByRole("menuitem", { name }).click();
-  }
-
   async stage() {
     return Number(await this.byTestId("tour").getAttribute("data-stage"));
   }
@@ -80,11 +75,6 @@ export class Learner extends Visitor {
   /** Waits until a visible shell has printed the text. */
   printed(text) {
     return this.page.getByRole("log").getByText(text).last().waitFor();
-  }
-
-  /** The choice below the playground's empty prompt that opens the Go editor. */
-  goButton() {
-    return this.page.locator("[data-act=go-editor]");
   }
 
   sentence() {

@@ -8,6 +8,7 @@ import { LAUNCH_OPTIONS } from "./browser.mjs";
 import { exec, sessionRows } from "./my-work.mjs";
 import { watchErrors } from "./page-errors.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
+import { startNewCluster } from "./visitor.mjs";
 
 /** How long a result must have been on screen to survive a crash. */
 const SAVE_DEADLINE_MS = 1000;
@@ -131,7 +132,7 @@ for (const [seed, rounds, tag] of [
           (page) => computer.visit(page, `${appUrl}?lang=en&scene=config`),
           (page) => computer.visit(page),
           dropScript,
-          (page) => page.getByRole("button", { name: "Start over" }).click(),
+          (page) => startNewCluster(page),
           async (page) => computer.close(page).then(() => computer.openTab()),
           async () => computer.crash().then(() => computer.openTab()),
         ];

@@ -59,7 +59,7 @@ async function save(page, name, lang = "en", clip = undefined) {
 }
 
 async function saveWorkbench(lang) {
-  const workbench = await Visitor.open(browser, server.url, { mode: "workbench", details: false, lang, ...options });
+  const workbench = await Visitor.open(browser, server.url, { mode: "workbench", lang, ...options });
   await workbench.types("etcdctl put hello world", "OK");
   await workbench.type("sim kill infra1");
   await workbench.pause();

@@ -45,12 +45,12 @@ await visitor.pause();
 const tell = (what, it) =>
   console.log(`${what.padEnd(24)} median ${it.median.toFixed(1)} ms, p95 ${it.p95.toFixed(1)} ms, ` +
     `longest task ${it.longest.toFixed(0)} ms`);
-for (const tab of await page.locator(".inspector [role=tab]").all()) {
+for (const tab of await page.locator(".picture-choice [role=tab]").all()) {
   const name = await tab.innerText();
   tell(`open ${name}`, await measure(browser, page, each(page, (step) => (step ? null : tab.click()))));
   tell(`scroll ${name}`, await measure(browser, page, each(page, scroll(page))));
 }
-await page.locator("[data-act=tab-revisions]").dispatchEvent("click");
+await visitor.showTab("log");
 const { end } = await api(page).position();
 const seek = (step) =>
   api(page).seek(Math.round((end * ((step * 7) % STEPS)) / STEPS));

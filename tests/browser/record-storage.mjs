@@ -9,7 +9,7 @@ import { launch } from "./browser.mjs";
 import { Learner } from "./learn.mjs";
 import { savedToDatabase } from "./my-work.mjs";
 import { clusterOf, run, storageOf, tabOf } from "./recordings.mjs";
-import { Visitor } from "./visitor.mjs";
+import { Visitor, startNewCluster } from "./visitor.mjs";
 
 const [dist, scenario] = process.argv.slice(2);
 const server = await serve(dist, { base: "/" });
@@ -70,7 +70,7 @@ async function tabs() {
     return user;
   };
   await work(first, "started-over", { first: "etcdctl put old 1; etcdctl del old" });
-  await first.button("Start over").click();
+  await startNewCluster(first.page);
   await work(first, "behind-lessons", { first: "etcdctl put count 1; etcdctl put count 2" });
   await startLesson(first, "core-elections", "parked-lesson");
   await startLesson(first, "core-keys", "shown-lesson");

@@ -10,16 +10,14 @@ const tab = (id) => `#tab-${id}[aria-selected=true]`;
 
 /** Each value of `view`, with what it must show and what it must not. */
 const VIEWS = [
-  ["cluster", [CLUSTER, "[data-testid=entry-infra3-9]"], [CONSOLE]],
+  ["cluster", [CLUSTER, ".log [data-testid=entry-infra3-9]"], [CONSOLE]],
   ["log", ["[data-testid=entry-infra1-8]", "[data-testid=entry-infra3-9]"], [CONSOLE, CLUSTER]],
   ["terminal", [CONSOLE], [CLUSTER]],
   ["time", ["[data-testid=timeline]"], [CONSOLE, CLUSTER]],
-  ["revisions", [tab("revisions"), "[data-testid=rev-2-0]"], [CONSOLE, CLUSTER]],
-  ...["leases", "watchers", "storage", "decisions", "request", "checks"].map((id) => [
-    id,
-    [tab(id)],
-    [CONSOLE, CLUSTER],
-  ]),
+  ...["revisions", "leases", "watchers"].map((id) => [id, [tab("store"), "[data-testid=rev-2-0]"], [CONSOLE, CLUSTER]]),
+  ...["storage", "checks"].map((id) => [id, [tab(id)], [CONSOLE, CLUSTER]]),
+  ["decisions", [CLUSTER], [CONSOLE]],
+  ["request", [".entry__why >> nth=-1"], [CLUSTER]],
   ["program", ["[data-testid=program]"], [CONSOLE, CLUSTER]],
   ["store", ["[data-testid=rev-2-0]"], [CONSOLE, CLUSTER]],
   ["members", [CLUSTER], [CONSOLE, "[data-testid=store]"]],

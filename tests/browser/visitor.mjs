@@ -39,9 +39,17 @@ export const NAMES = {
 
 const PATIENCE = 60_000;
 
+/** Starts an empty cluster from the Scenes menu, by default of the current size. */
+export async function startNewCluster(page, members) {
+  await page.locator("[data-act=scenes]").click();
+  await page.locator("[data-act=new-cluster]").click();
+  if (members) await page.locator("#setting-members").selectOption(String(members));
+  await page.locator("[data-act=open-new]").click();
+}
+
 export class Visitor {
   /** Opens the page in a language and waits until the cluster has a leader. */
-  static async open(browser, base, { lang = "en", query = "", link, prepare, leader, details, ...options } = {}) {
+  static async open(browser, base, { lang = "en", query = "", link, prepare, leader, ...options } = {}) {
     const watched = await watchedPage(browser, base, options);
     await prepare?.(watched.page);
     const visitor = new Visitor(watched, lang, base);
@@ -50,10 +58,6 @@ export class Visitor {
     await visitor.settled(leader);
     // Until the complete wasm module has loaded, the app can pause.
     await watched.page.waitForFunction(() => document.documentElement.dataset.rest === "here");
-    // Most tests of the Workbench's mode need the details, for which a large window has room beside the cluster.
-    const { width, height } = watched.page.viewportSize();
-    if (details ?? (options.mode === "workbench" && width >= 720 && height >= 760))
-      await watched.page.evaluate(() => document.querySelector(".learn:not([data-layout~=tab], [data-maximized]) [data-act=tab-revisions]")?.click());
     return visitor;
   }
 
@@ -79,15 +83,10 @@ export class Visitor {
     return this.page.getByRole("button", { name, exact: true });
   }
 
-  /** Chooses an item of the terminal's menu. */
-  async shellMenu(name) {
-    await this.page.locator("[popovertarget=shell-menu][aria-haspopup]").click();
-    await this.page.locator("#shell-menu").getByText(name, { exact: true }).click();
-  }
-
-  /** The button that opens a member's menu. It is in view with Messages on. */
-  memberMenuButton(name) {
-    return this.page.locator(`[data-testid="node-${name}"] + .member-menu`);
+  /** Chooses an item of the header's menu. */
+  async chooseFromMenu(name) {
+    await this.page.locator("[popovertarget=menu]:visible").click();
+    await this.page.getByRole("menuitem", { name }).click();
   }
 
   async share() {
@@ -110,21 +109,31 @@ export class Visitor {
     await this.button("Save a picture…").click();
   }
 
-  /** Chooses an item of the Details menu by its `data-act`, such as `tab-leases` or `logs`. */
-  async chooseDetails(act) {
-    await this.page.locator("[popovertarget=details-menu]").click();
-    await this.page.locator(`#details-menu [data-act=${act}]`).click();
-  }
-
-  /** Opens a tab of the details, such as `leases` or `time`. */
+  /** Selects a tab above the picture, such as `log` or `time`. */
   async showTab(id) {
-    await this.chooseDetails(`tab-${id}`);
+    await this.page.locator(`#tab-${id}`).click();
     await this.page.locator(`#tab-${id}[aria-selected=true]`).waitFor();
   }
 
+  /** Opens the explanation of the latest request, with the request in each notation. */
+  async showRequest() {
+    await this.page.locator(".entry__why").last().click();
+    await this.page.locator(".requests > summary").click();
+    await this.byTestId("tongue-answer").waitFor();
+  }
+
+  async inspectMember(name) {
+    await this.byTestId(`node-${name}`).click();
+    await this.byTestId("selection").getByText(name).first().waitFor();
+  }
+
+  /** The toolbar's button that opens and closes the Go editor. */
+  goButton() {
+    return this.page.locator("[data-act=go-editor]");
+  }
+
   async openGoEditor() {
-    await this.page.locator("[popovertarget=shell-menu][aria-haspopup]").click();
-    await this.page.locator("#shell-menu [role=menuitemcheckbox]").first().click();
+    await this.goButton().click();
     await this.byTestId("program").waitFor();
   }
 
@@ -307,7 +316,7 @@ export class Visitor {
 
   async newShell() {
     const before = await this.chosenShell();
-    await this.shellMenu(this.names.newShell);
+    await this.chooseFromMenu(this.names.newShell);
     await this.until(async () => (await this.chosenShell()) !== before, "no new shell");
     return this.chosenShell();
   }

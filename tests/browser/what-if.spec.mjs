@@ -36,7 +36,7 @@ test("what if: an edit is compared, survives a reload and a link, and can be kep
   await recipient.leave();
   await page.keyboard.press("Escape");
 
-  await user.button("Keep").click();
+  await user.button("Keep as a timeline").click();
   await user.printed(/^secret$/);
   await user.enter("put b 1", "OK");
   await page.reload();

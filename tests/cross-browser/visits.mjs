@@ -81,8 +81,7 @@ async function lease(page, base) {
   await enter(page, `${base}?mode=workbench&lang=en`);
   await types(page, "LEASE=$(etcdctl lease grant 30 | awk '{print $2}'); echo got $LEASE", "got ");
   await types(page, "etcdctl put --lease=$LEASE session alive", "OK");
-  await page.click("[popovertarget=details-menu]");
-  await page.click("[data-act=tab-time]");
+  await page.click("#tab-time");
   await page.click("button", "Jump to next lease expiry");
   await page.until(async () => !(await (await window.etcdscopeReady).state()).leases.length);
   await types(page, 'echo "[$(etcdctl get session)]"', "[]");

@@ -70,7 +70,7 @@ fn first_screen_labels_its_regions_and_controls() {
             r#"aria-label="Endpoint""#,
             r#"aria-label="Commands, output and events""#,
             r#"aria-label="Command""#,
-            r#"aria-label="Details""#,
+            r#"aria-label="Pictures""#,
             r#"aria-label="Run etcdctl put hello world""#,
         ],
     );
@@ -200,8 +200,8 @@ fn disabled_raft_rule_shows_a_warning() {
         &shown,
         &[
             warning,
-            r#"popover="auto" role="dialog" aria-labelledby="rules-title""#,
-            r#"<h2 id="rules-title" class="text-title">Settings</h2>"#,
+            r#"popover="auto" role="dialog" aria-labelledby="new-cluster-title""#,
+            r#"<h2 id="new-cluster-title" class="text-title">New cluster</h2>"#,
             "Raft rule check-log-match disabled (real etcd always follows it)",
         ],
     );

@@ -4,6 +4,7 @@ import { test as base } from "@playwright/test";
 
 import { LAUNCH_OPTIONS, serveDist } from "../browser.mjs";
 import { checkErrors, watchErrors } from "../page-errors.mjs";
+import { watchPlaces } from "../steadiness.mjs";
 
 export { expect } from "@playwright/test";
 
@@ -19,9 +20,10 @@ export const test = base.extend({
     { scope: "worker" },
   ],
   baseURL: ({ appUrl }, use) => use(appUrl),
-  page: ({ page }, use) => {
+  page: async ({ page }, use) => {
     watchErrors(page);
-    return use(page);
+    await page.addInitScript(watchPlaces);
+    await use(page);
   },
   // A page left open would keep simulating, and slow down the tests that follow.
   checkAndClosePages: [

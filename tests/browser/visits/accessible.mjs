@@ -59,10 +59,10 @@ async function breaches(visitor, part) {
 /** Each instrument with something in it. */
 async function judgedTabs(visitor, state) {
   const found = [];
-  for (const tab of await visitor.page.locator(".inspector [role=tab]").all()) {
+  for (const tab of await visitor.page.locator(".picture-choice [role=tab]").all()) {
     await tab.click();
     const name = await tab.innerText();
-    found.push(...(await breaches(visitor, ".inspector")).map((it) => `${name}: ${it}`));
+    found.push(...(await breaches(visitor, "[data-place=picture]")).map((it) => `${name}: ${it}`));
   }
   assert.deepEqual(found, [], state);
 }
@@ -77,14 +77,13 @@ async function judge(browser, base, theme, lang) {
   await visitor.leave();
 }
 
-/** From the top of the page: a heading for each part, three keys to a first command, and a long answer
+/** From the top of the page: a region for each part, three keys to a first command, and a long answer
     that ends. */
 async function fromTheTop(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
-  for (const part of ["Playground", "Cluster", "Replicated log", "Console", "Details"]) {
-    await page.getByRole("heading", { name: part, exact: true }).waitFor({ state: "attached" });
-  }
+  await page.getByRole("heading", { name: "Playground", exact: true }).waitFor({ state: "attached" });
+  for (const name of ["Console", "Store", "Cluster", "Time"]) await page.getByRole("region", { name }).first().waitFor();
   // The first Tab leads to the first stop of the page.
   const first = page.locator("button, a[href], input, select, textarea, [tabindex='0']").first();
   assert.equal(await first.innerText(), "Skip to the command line");

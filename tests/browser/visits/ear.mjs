@@ -44,7 +44,7 @@ async function parts(browser, base) {
     if ((await visitor.shellState()) !== "idle") await visitor.page.keyboard.press("Control+C");
     assert.deepEqual(await misread(visitor.page), [], line);
   }
-  for (const tab of await visitor.page.locator(".inspector [role=tab]").all()) {
+  for (const tab of await visitor.page.locator(".picture-choice [role=tab]").all()) {
     await tab.click();
     assert.deepEqual(await misread(visitor.page), [], await tab.innerText());
   }

@@ -10,12 +10,12 @@ const WORDS = {
   en: {
     lost: /Dropped\..*put size big.* was never committed/,
     why: /was elected without it in term \d+/,
-    see: /^Go to \d/, request: "Request", inspect: "Inspect",
+    see: /^Go to \d/,
   },
   zh: {
     lost: /已丢弃。.*put size big.* 从未提交/,
     why: /在任期 \d+ 当选时没有这个条目/,
-    see: /^跳到 \d/, request: "请求", inspect: "详情",
+    see: /^跳到 \d/,
   },
 };
 
@@ -50,15 +50,11 @@ async function lostOnAPhone(browser, base, lang) {
   const box = await row.boundingBox();
   assert.ok(box.y >= 0 && box.y + box.height <= 844, `without a tap it is in sight: ${box.y}`);
   const mark = student.byTestId("dropped-infra1-10");
-  assert.equal(await mark.count(), 1, "the mark stays in the log");
-  await student.chooseDetails("logs");
-  await mark.tap();
-  const told = student.byTestId("thread-why").filter({ visible: true });
-  assert.match(await told.innerText({ timeout: 5_000 }), words.lost, "a tap on it tells why");
+  await student.showTab("log");
+  assert.match(await mark.getAttribute("aria-label"), /put size big/, "the mark stays in the log");
 
-  await student.page.locator("[data-act=close-side]").tap();
   await row.getByRole("button", { name: words.see }).tap();
-  const entry = student.byTestId("entry-infra1-10");
+  const entry = student.page.locator(".log").getByTestId("entry-infra1-10");
   await student.until(async () => (await entry.getAttribute("data-state")) === "conflict",
     "one tap leads to the moment before it was replaced");
   await student.until(async () => (await entry.getAttribute("aria-pressed")) === "true",
@@ -73,7 +69,8 @@ async function onlyTheOneFollowed(browser, base) {
   await visitor.exec("sim isolate infra1");
   await visitor.type("etcdctl put size big");
   await visitor.advance(3_000);
-  const entry = (member) => visitor.byTestId(`entry-${member}-9`);
+  await visitor.showTab("log");
+  const entry = (member) => visitor.page.locator(".log").getByTestId(`entry-${member}-9`);
   await entry("infra1").click();
   const pressed = () => Promise.all(["infra1", "infra2", "infra3"].map((member) =>
     entry(member).getAttribute("aria-pressed")));
@@ -85,12 +82,12 @@ async function onlyTheOneFollowed(browser, base) {
 async function requestTells(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await lose(visitor);
-  await visitor.page.getByRole("tab", { name: "Request", exact: true }).click();
-  await visitor.byTestId("request-way").getByRole("heading", { name: /^The request had no effect/ }).waitFor();
+  await visitor.page.locator(".entry", { hasText: "put size big" }).locator(".entry__why").last().click();
+  await visitor.byTestId("why").getByRole("heading", { name: /^The request had no effect/ }).waitFor();
   await visitor.leave();
 }
 
-/** The panel shows the data of a member that has the newest, or says that this one has not. */
+/** The store shows the data of a member that has the newest, and a dead member's inspector its own. */
 async function revisionsFollowALivingMember(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
@@ -102,16 +99,10 @@ async function revisionsFollowALivingMember(browser, base) {
   await visitor.chooseEndpoint("127.0.0.1:22379");
   await visitor.type("etcdctl put k new");
   await visitor.advance(100);
-  const card = visitor.page.getByTestId("selection");
-  await visitor.until(async () => /\bnew\b/.test(await card.innerText()), "the newest value shows");
-  const store = visitor.page.locator(".store-tools .store-of select");
-  await store.selectOption("infra1");
-  const notice = visitor.byTestId("data-of");
-  await notice.waitFor();
-  assert.match(await notice.innerText(), /infra1 is down. Its data ends at r2; the cluster is at r3/);
-  assert.doesNotMatch(await card.innerText(), /\bnow\b/);
-  await notice.getByRole("button").click();
-  await visitor.until(async () => /\bnew\b/.test(await card.innerText()), "and back");
+  await visitor.byTestId("store").getByText("new", { exact: true }).first().waitFor();
+  await visitor.inspectMember("infra1");
+  const card = await visitor.byTestId("selection").innerText();
+  assert.match(card, /Its keys, at revision 2\s+k\s+old/);
   await visitor.leave();
 }
 
@@ -168,7 +159,7 @@ async function noAnswerExplained(browser, base) {
 export const visits = [
   ["fate: 丢失的写入，在手机上打开链接", (b, u) => lostOnAPhone(b, u, "zh"), { full: true }],
   ["fate: only the entry that is followed is lit", onlyTheOneFollowed, { full: true }],
-  ["fate: the request tab tells it", requestTells],
+  ["fate: its explanation tells it", requestTells],
   ["fate: revisions follow a living member", revisionsFollowALivingMember, { full: true }],
   ["fate: the address list shows the shell's own member", addressOfEachShell, { full: true }],
   ["fate: a dead member's silence, and one key to the next", aDeadMember, { full: true }],

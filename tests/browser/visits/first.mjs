@@ -12,7 +12,7 @@ import { Visitor } from "../visitor.mjs";
 const opens = (browser) => async ({ width, height }) => {
   // Each window has its own host, which serves no fonts.
   allowError(/404.*\.woff2/);
-  const { page, context } = await watchedPage(browser, undefined, { mode: "workbench", details: false, viewport: { width, height } });
+  const { page, context } = await watchedPage(browser, undefined, { mode: "workbench", viewport: { width, height } });
   return {
     go: (url) => page.goto(url),
     run: (work) => page.evaluate(work),

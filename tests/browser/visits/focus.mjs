@@ -72,7 +72,7 @@ async function lesson(browser, base) {
 async function shells(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
-  await visitor.shellMenu("New shell");
+  await visitor.chooseFromMenu("New shell");
   await page.keyboard.type("watch foo");
   await page.keyboard.press("Enter");
   await visitor.until(async () => (await visitor.shellChips().count()) > 1, "no new shell");
@@ -81,7 +81,7 @@ async function shells(browser, base) {
   await visitor.until(async () => (await visitor.lastAnswer()).command?.includes("watch foo"), "lost");
   await page.keyboard.press("Control+c");
   await clicked(visitor, visitor.byTestId("shell-shell 1"), "a chip");
-  await visitor.button("Console menu").click();
+  await visitor.button("Menu").click();
   await clicked(visitor, page.getByRole("menuitem", { name: /^Close / }), "a closed shell");
   await visitor.leave();
 }
@@ -97,12 +97,13 @@ async function clicks(browser, base) {
   for (const name of ["Pause", "Play", "Step", "Skip 5 s"]) {
     await clicked(visitor, visitor.button(name), name);
   }
-  await clicked(visitor, page.getByRole("tab", { name: "Leases" }), "a tab of the inspector");
-  await clicked(visitor, page.getByRole("tab", { name: "Revisions" }), "the tab beside it");
+  await clicked(visitor, page.getByRole("tab", { name: "Lease heap" }), "a tab");
+  await clicked(visitor, page.getByRole("tab", { name: "Store" }), "another tab");
   // A dot keeps the focus for the arrows; the letters are the prompt's all the same.
   await visitor.byTestId("rev-2-0").click();
   await typed(visitor, "a dot");
-  await page.locator('[data-testid="entry-infra1-9"]').click();
+  await visitor.showTab("log");
+  await page.locator('.log [data-testid="entry-infra1-9"]').click();
   await typed(visitor, "an entry");
   await visitor.showTab("time");
   await visitor.byTestId("playhead").click({ position: { x: 5, y: 5 } });
@@ -225,12 +226,12 @@ async function reach(browser, base) {
       ".scene :is(.learn-member, .learn-link, .message)",
     );
     const shown = [...all].filter(
-      (it) => it.getBoundingClientRect().width > 0 && it.checkVisibility(),
+      (it) => it.getBoundingClientRect().width > 0 && it.checkVisibility({ visibilityProperty: true }),
     );
     shown.forEach((it, nth) => it.setAttribute("data-reach", nth));
     return shown.length;
   });
-  assert.ok(wanted > 40, `${wanted} things to reach`);
+  assert.ok(wanted > 30, `${wanted} things to reach`);
   const reached = new Set();
   /** Where the focus is: a number of its own for everything it comes to. */
   const here = async () => {
@@ -309,7 +310,7 @@ async function touch(browser, base) {
   assert.equal(await writes(), false, "the page opens with the keyboard up");
   await tap(visitor.button("Run etcdctl put hello world"), "Run");
   await visitor.until(async () => (await visitor.lastAnswer()).out.join() === "OK", "no answer");
-  await tap(visitor.button("Console menu"), "the menu");
+  await tap(visitor.button("Menu"), "the menu");
   await tap(page.getByRole("menuitem", { name: "New shell" }), "a new shell");
   await tap(visitor.byTestId("shell-shell 1"), "a tab");
   await tap(page.getByRole("log"), "the output");
@@ -327,21 +328,14 @@ async function touch(browser, base) {
 
 /** Whoever writes while the terminal is out of sight sees it again, and every letter. */
 async function unseen(browser, base) {
-  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
-  const { page } = visitor;
-  const hides = async (name, how) => {
-    await how(visitor.button(`Maximize ${name}`));
+  for (const view of ["cluster", "storage"]) {
+    const visitor = await Visitor.open(browser, base, { mode: "workbench", query: `&view=${view}` });
     await prompt(visitor).waitFor({ state: "hidden" });
-    await typed(visitor, `${name} hid the terminal`);
+    await typed(visitor, `view=${view} hid the terminal`);
     await prompt(visitor).waitFor({ state: "visible" });
-    await keyboardIsPrompts(visitor, name);
-  };
-  for (const name of ["Cluster", "Details"]) {
-    await hides(name, (it) => it.click());
+    await keyboardIsPrompts(visitor, view);
+    await visitor.leave();
   }
-  await page.setViewportSize({ width: 820, height: 1180 });
-  await hides("Details", (it) => it.click());
-  await visitor.leave();
 }
 
 /** In a frame the page leaves the focus where it is, until somebody clicks into it. */
@@ -367,7 +361,7 @@ async function frame(browser, base) {
   assert.equal(await own(), "own");
   await page.keyboard.type("mine");
   assert.equal(await page.inputValue("#own"), "mine");
-  await page.frameLocator("iframe").getByRole("button", { name: "Console menu" }).click();
+  await page.frameLocator("iframe").getByRole("button", { name: "Menu", exact: true }).click();
   await page.frameLocator("iframe").getByRole("menuitem", { name: "New shell" }).click();
   await page.keyboard.type("get hello");
   const prompt = page.frameLocator("iframe").getByRole("textbox", { name: "Command" });
@@ -380,11 +374,11 @@ async function frame(browser, base) {
 async function offered(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
-  await page.getByRole("tab", { name: "Leases" }).click();
+  await visitor.showTab("heap");
   await page.locator(".instrument").getByText("etcdctl lease grant 60").click();
   await visitor.until(async () => (await visitor.lastAnswer()).command?.includes("lease grant 60"),
     "the line did not run", 5_000);
-  await page.locator('[data-testid^="lease-"]').first().waitFor();
+  await visitor.byTestId("lease-heap").waitFor();
   await keyboardIsPrompts(visitor, "the line that is offered");
   await visitor.leave();
 }

@@ -7,23 +7,21 @@ import { Visitor } from "../visitor.mjs";
 const NAMES = {
   en: {
     newGo: "New Go shell: run clientv3 calls one line at a time",
-    request: "Request",
     copyGo: "Copy: Go (clientv3)",
     revision: "current revision when the request was handled",
   },
   zh: {
     newGo: "新建 Go 终端：逐行运行 clientv3 调用",
-    request: "请求",
     copyGo: "复制：Go（clientv3）",
     revision: "处理请求时的当前 revision",
   },
 };
 
-/** A put in Go is answered as Go prints it, and stands in the tab in every tongue. */
+/** A put in Go is answered as Go prints it, and stands in its explanation in every tongue. */
 async function goAndTongues(browser, base, lang, options = {}) {
   const names = NAMES[lang];
   const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, ...options });
-  await visitor.shellMenu(names.newGo);
+  await visitor.chooseFromMenu(names.newGo);
   const put = await visitor.type('cli.Put(ctx, "hello", "world")');
   assert.match(put.out[0], /^&\{Header:cluster_id:17237436991929493444 .* PrevKv:<nil>\}$/);
   const refused = await visitor.type("cli.Put(ctx)");
@@ -34,7 +32,7 @@ async function goAndTongues(browser, base, lang, options = {}) {
   const last = await visitor.type('cli.Put(ctx, "hello", "more")');
   assert.equal(last.err.length, 0);
 
-  await visitor.showTab("request");
+  await visitor.showRequest();
   const text = (id) => visitor.byTestId(`tongue-${id}`).innerText();
   assert.match(await text("etcdctl"), /etcdctl put hello more/);
   assert.match(await text("go"), /cli\.Put\(ctx, "hello", "more"\)/);
@@ -51,7 +49,7 @@ async function goAndTongues(browser, base, lang, options = {}) {
 /** A watch holds its tab until it is interrupted. */
 async function goWatch(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
-  await visitor.shellMenu(NAMES.en.newGo);
+  await visitor.chooseFromMenu(NAMES.en.newGo);
   const watch = await visitor.type('WatchKey("hello")');
   assert.equal(watch.state, "holding");
   await visitor.prompt().focus();

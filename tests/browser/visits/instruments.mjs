@@ -1,28 +1,16 @@
-// Each instrument, used by the keyboard alone; *Request*, which lights a field in all its forms.
+// Each picture, used by the keyboard alone; a request, which lights a field in all its forms.
 
 import assert from "node:assert/strict";
 
 import { Visitor } from "../visitor.mjs";
 
-const inspector = (visitor) => visitor.byTestId("inspector");
-
 /** What each instrument has for the keyboard, and what Enter does there. */
 const USES = {
-  revisions: [".store-body", (visitor) => visitor.page.locator(".thread").getByText("rev 2").waitFor()],
-  leases: [".lease-table button", async (visitor) => {
-    // The arrow keys selected the lease in the picture on their way, so the first Enter cleared that.
-    await visitor.page.locator(".thread").waitFor({ state: "detached" });
-    await visitor.page.keyboard.press("Enter");
-    await visitor.page.locator(".thread").getByText(/^lease/).first().waitFor();
-  }],
-  watchers: ["[data-testid=watchers] button", (visitor) =>
-    inspector(visitor).locator('[data-testid=watchers] [aria-pressed="true"]').waitFor()],
+  store: [".store-body", (visitor) => visitor.byTestId("selection").waitFor()],
+  log: [".log-cell", (visitor) => visitor.page.locator('.log-cell[aria-pressed="true"]').first().waitFor()],
+  heap: [".pile button", (visitor) => visitor.page.getByRole("region", { name: "Lease A" }).waitFor()],
   storage: ["[data-testid=storage] td button", (visitor) => visitor.byTestId("bucket-value").waitFor()],
-  request: ['.field-way [data-field="lease"]', (visitor) =>
-    visitor.byTestId("field-way").getByText(/^--lease=\w+ → .* → PutRequest.lease → KeyValue.lease/).waitFor()],
-  checks: [".operations button", (visitor) =>
-    inspector(visitor).locator('.operations button[aria-pressed="true"]').waitFor()],
-  decisions: [".why-at", (visitor) => visitor.page.getByRole("button", { name: "Back to now" }).waitFor()],
+  checks: [".operations button", (visitor) => visitor.page.locator('.operations button[aria-pressed="true"]').waitFor()],
 };
 
 /** Presses keys in turn until what has the focus matches. */
@@ -43,10 +31,11 @@ async function keys(browser, base) {
   await visitor.page.getByRole("log").getByText("PUT", { exact: true }).waitFor();
   await visitor.pause();
   for (const [name, [selector, done]] of Object.entries(USES)) {
-    await press(visitor, ["F6"], ".inspector [role=tab]");
+    await press(visitor, ["F6"], ".picture-choice [role=tab]");
     await press(visitor, ["ArrowRight"], `#tab-${name}`);
-    const shown = visitor.page.locator(`#instrument[aria-labelledby="tab-${name}"]`);
+    const shown = visitor.page.locator("[data-place=picture]");
     await shown.locator(selector).first().waitFor();
+    await visitor.page.keyboard.press("F6");
     // Lists need one arrow themselves, fields the other.
     await press(visitor, ["ArrowDown", "ArrowRight"], selector);
     await visitor.page.keyboard.press("Enter");
@@ -59,14 +48,14 @@ async function field(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.type("etcdctl lease grant 600");
   await visitor.types("etcdctl put hello world --lease=$LEASE", "OK");
-  await visitor.page.locator("#tab-request").click();
+  await visitor.showRequest();
   await visitor.byTestId("tongue-go").locator('[data-field="lease"]').first().hover();
   for (const form of ["etcdctl", "go", "grpc", "stored"]) {
     const lit = visitor.byTestId(`tongue-${form}`).locator('[data-lit="true"]').first();
     assert.match(await lit.innerText(), /lease/i, form);
   }
   await visitor.byTestId("tongue-etcdctl").locator('[data-field="key"]').hover();
-  const lit = await inspector(visitor).locator('.tongue [data-lit="true"]').allInnerTexts();
+  const lit = await visitor.page.locator('.tongue [data-lit="true"]').allInnerTexts();
   assert.ok(lit.length >= 4 && lit.every((it) => /hello|aGVsbG8/.test(it)), lit.join());
   await visitor.leave();
 }

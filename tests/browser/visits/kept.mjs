@@ -34,13 +34,6 @@ function restored(visitor, command = "put hello world") {
   return visitor.page.getByRole("log").getByText(command).first().waitFor({ state: "attached" });
 }
 
-async function startNewSession(visitor) {
-  await visitor.button("Console menu").click();
-  const item = visitor.page.locator("[data-act=reset]");
-  await item.click();
-  await item.filter({ hasNotText: /^New session$/ }).click();
-}
-
 /** Waits until the page has kept what it shows: its inputs have come to rest. */
 const kept = (visitor, wanted) => savedToDatabase(visitor.page, wanted);
 
@@ -76,31 +69,6 @@ async function wholeVisit(browser, base) {
   assert.deepEqual(after, before);
   assert.equal(await visitor.prompt().inputValue(), "etcdctl put half 'a li");
   await visitor.button(visitor.names.play).waitFor();
-  await visitor.leave();
-}
-
-async function startAfresh(browser, base) {
-  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
-  await visitor.types("etcdctl put hello world", "OK");
-  await startNewSession(visitor);
-  await said(visitor).getByRole("button", { name: "Restore session" }).waitFor();
-  await visitor.settled();
-  assert.equal((await visitor.exec("etcdctl get hello")).stdout, "", "a new cluster");
-  await reload(visitor);
-  await visitor.settled();
-  await visitor.button("Console menu").click();
-  await visitor.page.getByRole("menuitem", { name: "New session" }).waitFor();
-  await visitor.leave();
-}
-
-/** What was left by mistake is there again, by one press. */
-async function broughtBack(browser, base) {
-  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
-  await visitor.types("etcdctl put hello world", "OK");
-  await startNewSession(visitor);
-  await said(visitor).getByRole("button", { name: "Restore session" }).click();
-  await restored(visitor);
-  await visitor.types("etcdctl get hello", "hello", "world");
   await visitor.leave();
 }
 
@@ -208,7 +176,7 @@ async function badStorage(browser, base) {
 async function goShell(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put hello world", "OK");
-  await visitor.shellMenu("New Go shell: run clientv3 calls one line at a time");
+  await visitor.chooseFromMenu("New Go shell: run clientv3 calls one line at a time");
   await visitor.type('cli.Put(ctx, "hello", "Go")');
   await visitor.pause();
   const before = await visitor.hash();
@@ -291,8 +259,6 @@ async function long(browser, base) {
 
 export const visits = [
   ["kept: a reload brings the whole visit back", wholeVisit, { replay: true }],
-  ["kept: a visit is left for a new one", startAfresh, { full: true }],
-  ["kept: what was left is brought back by one press", broughtBack, { full: true }],
   ["kept: each tab keeps its own, a new one gets the last", tabs, { full: true }],
   ["kept: a link's visit and one's own", linked, { full: true }],
   ["kept: an address that asks for a world gets it", worlds, { full: true }],

@@ -1,12 +1,11 @@
-// Keys and what is followed: a key that is gone is found, read and made ready to come back, and one
-// thread is walked by keyboard alone.
+// Keys and what is followed: a key that is gone is found, read and made ready to come back, and a
+// command is followed by keyboard alone.
 
 import assert from "node:assert/strict";
 
 import { Visitor } from "../visitor.mjs";
 
 const region = (visitor, name) => visitor.page.getByRole("region", { name, exact: true });
-const slider = (visitor) => visitor.page.getByRole("slider", { name: "Read at revision", exact: true });
 const prepared = (visitor) => visitor.prompt().inputValue();
 
 async function deletedKey(browser, base) {
@@ -15,6 +14,7 @@ async function deletedKey(browser, base) {
   await visitor.types("etcdctl put /cfg/flag off", "OK");
   await visitor.types("etcdctl put other x", "OK");
   await visitor.types("etcdctl del /cfg/flag", "1");
+  await visitor.exec("for i in $(seq 20); do etcdctl put /sku/$i x; done");
   await visitor.pause();
   const before = await visitor.commands();
 
@@ -30,17 +30,17 @@ async function deletedKey(browser, base) {
 
   // Why: a disclosure that the keyboard opens.
   await old.getByText("What these fields mean").press("Enter");
-  await old.getByText("r2: the revision at which this key was created (generation 1).").waitFor();
+  await old.getByText("rev 2: the revision at which this key was created (generation 1).").waitFor();
 
   // A restore is written at the prompt and runs nothing.
   await old.getByRole("button", { name: "Restore", exact: true }).press("Enter");
   await visitor.until(async () => (await prepared(visitor)) !== "", "nothing at the prompt");
   assert.match(await prepared(visitor), /^etcdctl txn <<'EOF'\nmod\("\/cfg\/flag"\) = "0"\n\nput \/cfg\/flag "on it"\n/);
   assert.equal(await visitor.commands(), before, "nothing ran");
-  assert.match(await visitor.health("revision"), /5$/);
+  assert.match(await visitor.health("revision"), /25$/);
   await visitor.page.keyboard.press("Enter");
   await visitor.page.keyboard.press("Enter");
-  await visitor.health("revision", /6$/);
+  await visitor.health("revision", /26$/);
   await visitor.leave();
 }
 
@@ -48,16 +48,11 @@ async function readCursor(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   for (const value of ["one", "two", "three"]) await visitor.types(`etcdctl put k ${value}`, "OK");
   await visitor.pause();
-  const cursor = slider(visitor);
-  await region(visitor, "k at r4").waitFor();
-  await cursor.press("ArrowLeft");
-  await cursor.press("ArrowLeft");
+  await visitor.byTestId("rev-2-0").click();
   await region(visitor, "k at r2").locator('[data-field="value"]').getByText("one").waitFor();
   await visitor.button("Read at revision 2").waitFor();
-  // Choosing another version takes the read line along.
   await region(visitor, "k at r2").getByRole("button", { name: /^rev 3/ }).click();
   await region(visitor, "k at r3").waitFor();
-  assert.equal(await cursor.getAttribute("aria-valuenow"), "3");
   await visitor.leave();
 }
 
@@ -70,36 +65,22 @@ async function thread(browser, base) {
   await visitor.types("etcdctl put hello world", "OK");
   await visitor.pause();
 
-  // From the command, by keyboard, to the watch event in the other shell.
+  // From the command, by keyboard, to its key and its entry.
   const { page } = visitor;
   await page.locator('button.tag[data-line^="shell 1/"]').last().focus();
   await page.keyboard.press("Enter");
-  const bar = page.getByRole("navigation", { name: "Following", exact: true });
-  const links = bar.locator("li button");
-  await visitor.until(async () => (await links.count()) === 4, "four links");
-  const texts = await links.allInnerTexts();
-  assert.deepEqual(texts, ["put hello world", "entry 9", "rev 2", "1 watch event"]);
-  assert.equal(await links.nth(0).getAttribute("aria-current"), "true");
-  const followed = (selector) => page.locator(`${selector}[data-followed="true"]`).count();
-  assert.equal(await followed(".log-cell"), 3, "the entry in every log");
-  assert.equal(await followed(".store-value"), 1);
+  await region(visitor, "hello at r2").waitFor();
   assert.equal(await page.locator(".row[data-followed]").count(), 1);
-  await links.nth(2).press("Enter");
-  await page.locator(".inspector .store-body:focus").waitFor();
-  await links.nth(3).press("Enter");
-  await visitor.until(
-    () => page.evaluate(() => document.activeElement?.dataset.line?.startsWith("shell 2/")),
-    "the event has the focus",
-  );
-  assert.equal(await page.evaluate(() => document.activeElement.textContent), "rev 2");
+  await visitor.showTab("log");
+  const followed = () => page.locator('.log-cell[data-followed="true"]').count();
+  assert.equal(await followed(), 3, "the entry in every log");
   await page.keyboard.press("Escape");
-  await visitor.until(async () => (await bar.count()) === 0, "still followed");
-  assert.equal(await followed(".log-cell"), 0);
+  await visitor.until(async () => (await followed()) === 0, "still followed");
   await visitor.leave();
 }
 
 export const visits = [
   ["a deleted key is found, read and made ready to come back", deletedKey, { full: true }],
-  ["lanes and card are read at any revision", readCursor],
-  ["one thread leads from a command to its watch event", thread, { full: true }],
+  ["a key's card shows any of its revisions", readCursor],
+  ["a command leads to its key and its log entry", thread, { full: true }],
 ];

@@ -12,7 +12,7 @@ async function paper(browser, base) {
   await visitor.types("etcdctl put hello world", "OK");
   await page.emulateMedia({ media: "print" });
   await page.setViewportSize({ width: 794, height: 1123 });
-  const panels = ["stage", "terminal", "inspector"];
+  const panels = ["stage", "terminal", "store"];
   // All at one moment: the page is laid out anew meanwhile.
   const overlapping = () => page.evaluate((panels) => {
     const find = (id) => document.querySelector(`[data-testid="${id}"]`)?.getBoundingClientRect();
@@ -52,7 +52,7 @@ async function colours(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await page.emulateMedia({ forcedColors: "active" });
-  const tab = page.locator("#tab-leases");
+  const tab = page.locator("#tab-heap");
   const look = async () => {
     await visitor.prompt().focus();
     await page.mouse.move(0, 0);

@@ -1,10 +1,9 @@
-// The page's menu does what it says: a new cluster is as large as its line, the question stands
-// where one pressed, and nothing stays open behind what was chosen.
+// The page's menu does what it says: a new cluster has the chosen size, and nothing stays open behind what was chosen.
 
 import assert from "node:assert/strict";
 
 import { allowError } from "../page-errors.mjs";
-import { Visitor } from "../visitor.mjs";
+import { Visitor, startNewCluster } from "../visitor.mjs";
 
 const menu = (visitor) => visitor.page.locator("#menu");
 
@@ -20,28 +19,16 @@ async function greets(visitor, wanted) {
   await visitor.button(visitor.names.pause).waitFor();
 }
 
-/** Five members are asked for once more where one pressed, and are five. */
 async function members(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put k v", "OK");
-  await visitor.button("Console menu").click();
-  const five = visitor.page.locator("[data-act=members-5]");
-  const [before, last] = [await five.boundingBox(), visitor.page.locator("[data-act=reset]")];
-  await five.click();
-  await five.getByText("Start a new session with 5 members?").waitFor();
-  assert.equal((await five.boundingBox()).y, before.y);
-  assert.equal(await last.innerText(), "New session", "the question stands elsewhere");
-  await Promise.all([visitor.page.waitForNavigation(), five.click()]);
-  await visitor.settled();
-  assert.equal((await visitor.state()).members.length, 5);
+  await startNewCluster(visitor.page, 5);
   await greets(visitor, /^The 5 members have elected infra\d as their leader/);
-  // Nothing was typed: nothing is asked.
-  await visitor.button("Console menu").click();
-  const one = visitor.page.locator("[data-act=members-1]");
-  await Promise.all([visitor.page.waitForNavigation(), one.click()]);
-  await visitor.settled();
-  assert.equal((await visitor.state()).members.length, 1);
+  assert.equal((await visitor.state()).members.length, 5);
+  await startNewCluster(visitor.page, 1);
   await greets(visitor, /^infra1 is a single-member cluster/);
+  await visitor.button("Undo").click();
+  await visitor.types("etcdctl get k", "k", "v");
   await visitor.leave();
 }
 
@@ -76,6 +63,6 @@ async function closes(browser, base) {
 }
 
 export const visits = [
-  ["menu: a new cluster is as large as its line, and asks where one pressed", members],
+  ["menu: a new cluster has the chosen size, and Undo returns to the last one", members],
   ["menu: it closes behind what it opened", closes, { full: true }],
 ];

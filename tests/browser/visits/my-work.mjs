@@ -7,6 +7,7 @@ import { codeEditor } from "../editor.mjs";
 import { violations } from "../axe.mjs";
 import { Student } from "../lessons.mjs";
 import { download } from "../submissions.mjs";
+import { startNewCluster } from "../visitor.mjs";
 
 const editorOf = (page) => codeEditor(page, "Lesson text");
 const exercise = (title) =>
@@ -40,7 +41,7 @@ const losesNothing = (seed, rounds) => async (browser, base) => {
     async (page) => {
       await visit(page, "mode=playground");
       await api(page).exec(`etcdctl put ${mark()} 1`);
-      await page.getByRole("button", { name: "Start over" }).click();
+      await startNewCluster(page);
       await visit(page, "editor=session");
     },
     async (page) => {

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 
 import { api } from "../api.mjs";
 import { Learner } from "../learn.mjs";
+import { startNewCluster } from "../visitor.mjs";
 
 const isWorkbench = (learner) => learner.page.locator("html[data-mode=workbench] .learn").waitFor();
 
@@ -174,24 +175,20 @@ async function leaseLabel(browser, base) {
 
 async function resetAndQuorum(browser, base) {
   const learner = await openPlayground(browser, base);
-  const choose = async (name) => {
-    await learner.button("Scenes").click();
-    await learner.page.getByRole("menuitem", { name }).click();
-  };
   await learner.enter("put mine kept", "OK");
-  await choose("Empty cluster, 5 servers");
+  await startNewCluster(learner.page, 5);
   await learner.enter("watch hello", "watch");
   await learner.enter("sim kill 1; sim kill 2; sim kill 3", "infra3");
   await learner.page.locator(".entry__event", { hasText: /quorum/i }).waitFor();
-  await learner.button("Start over").click();
+  await startNewCluster(learner.page);
   await learner.health("quorum", /5\/5/);
   await learner.page.reload();
-  await choose("Saved sessions…");
-  await learner.page.getByRole("button", { name: /3 servers, 1 command/ }).click();
+  await learner.chooseFromMenu("My work");
+  await learner.page.getByRole("button", { name: /3 members, 1 command/ }).click();
   await learner.health("quorum", /3\/3/);
   await learner.enter("get mine", /^kept$/);
-  await choose("Saved sessions…");
-  await learner.page.getByRole("button", { name: /5 servers, 2 commands/ }).click();
+  await learner.chooseFromMenu("My work");
+  await learner.page.getByRole("button", { name: /5 members, 2 commands/ }).click();
   await learner.health("quorum", /2\/5/);
   await learner.leave();
 }
@@ -201,7 +198,7 @@ export const visits = [
   ["tour: commands run beside a watch", watchInTour],
   ["playground: a command does not queue behind a lock that is starting", startingLock, { full: true }],
   ["playground: a lease's label leads to its ID", leaseLabel, { full: true }],
-  ["playground: Start over keeps every cluster, and a lost quorum is explained", resetAndQuorum, { full: true }],
+  ["playground: a new cluster keeps every cluster, and a lost quorum is explained", resetAndQuorum, { full: true }],
   ["playground: a command through the API opens it, with the documented test IDs", throughTheApi],
   ["playground: members and links offer faults, and the scrubber rewinds", faultsAndRewind],
   ["playground: one to seven members", everySize, { full: true }],

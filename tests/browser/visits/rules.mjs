@@ -12,17 +12,17 @@ import { Visitor } from "../visitor.mjs";
 
 const strip = (visitor) => visitor.page.locator(".not-etcd");
 const checks = (visitor) => visitor.page.locator("#instrument");
-const dialog = (visitor) => visitor.page.locator("#rules");
+const dialog = (visitor) => visitor.page.locator("#new-cluster");
 const status = (visitor) => visitor.byTestId("hunt");
 
 async function openRules(visitor) {
-  await visitor.chooseDetails("rules");
+  await visitor.showTab("checks");
   await checks(visitor).getByRole("switch").first().waitFor();
 }
 
 async function openSettings(visitor) {
-  await openRules(visitor);
-  await checks(visitor).locator("[popovertarget=rules]").click();
+  await visitor.button("Scenes").click();
+  await visitor.page.getByRole("menuitem", { name: "New cluster…" }).click();
   await dialog(visitor).waitFor();
 }
 
@@ -87,15 +87,15 @@ async function settings(browser, base) {
   const own = await visitor.hash();
   await openSettings(visitor);
   await visitor.page.locator("#setting-members").selectOption("5");
+  await dialog(visitor).getByText("PreVote and other settings").click();
   await visitor.page.locator("#setting-pre-vote").selectOption("false");
   await dialog(visitor).locator("[data-act=open-new]").click();
   await visitor.until(async () => (await visitor.state()).members.length === 5, "no five members");
-  assert.match(await visitor.notice().innerText(), /settings you chose/);
   await visitor.button(visitor.names.pause).waitFor();
   await openSettings(visitor);
   assert.equal(await visitor.page.locator("#setting-pre-vote").inputValue(), "false");
   await visitor.page.keyboard.press("Escape");
-  await visitor.button("Back to my session").click();
+  await visitor.button("Undo").click();
   assert.equal(await visitor.hash(), own, "one's own is untouched");
   await visitor.leave();
 }
@@ -163,17 +163,13 @@ async function decisions(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   const leader = await visitor.health("leader", /^infra\d$/);
-  await visitor.memberMenuButton(leader).click();
-  const menu = visitor.page.getByRole("menu", { name: visitor.names.actions(leader) });
-  await menu.getByRole("menuitem", { name: "All decisions" }).click();
+  await visitor.inspectMember(leader);
   const list = visitor.page.getByRole("list", { name: "Decisions" });
   await list.waitFor();
   const rows = list.getByRole("listitem");
   assert.ok((await rows.count()) > 0);
   assert.match(await rows.filter({ hasText: "becomeLeader" }).first().innerText(),
-    new RegExp(`${leader}\\s+Becomes the leader for term 2 with \\d of 3 votes\\. raft\\.go`));
-  const whose = visitor.page.getByRole("button", { name: leader, exact: true });
-  assert.equal(await whose.getAttribute("aria-pressed"), "true", "only its own");
+    /Becomes the leader for term 2 with \d of 3 votes\. raft\.go/);
   await rows.last().getByRole("button").click();
   await visitor.page.getByRole("button", { name: "Back to now" }).waitFor();
   await visitor.leave();
@@ -185,7 +181,7 @@ async function told(browser, base) {
   await visitor.pause();
   await visitor.types("etcdctl put a 1", "OK");
   await visitor.types("etcdctl get a", "a", "1");
-  await visitor.page.locator("#tab-revisions").focus();
+  await visitor.page.locator("#tab-store").focus();
   while ((await visitor.page.evaluate(() => document.activeElement.id)) !== "tab-checks")
     await visitor.page.keyboard.press("ArrowRight");
   const table = visitor.byTestId("checks").locator(".operations tbody tr");
@@ -196,7 +192,7 @@ async function told(browser, base) {
   await visitor.until(async () => isDeepStrictEqual(await rows(), wanted), "the order of what was told");
   await table.first().getByRole("button").focus();
   await visitor.page.keyboard.press("Enter");
-  await visitor.page.locator(".thread").getByText("rev 2").waitFor();
+  await visitor.page.getByRole("region", { name: "a at r2" }).waitFor();
   assert.match(await visitor.byTestId("checks").innerText(), /Linearizable: the responses are consistent/);
   await visitor.leave();
 }
@@ -208,5 +204,5 @@ export const visits = [
   ["rules: a cluster with other settings opens beside one's own", settings, { full: true, replay: true }],
   ["rules: what breaks without one is a press away", counterexample, { full: true }],
   ["rules: a search finds a counterexample beside the page, which goes on drawing", hunted, { full: true, replay: true }],
-  ["why: a member's decisions, from its menu to the moment", decisions],
+  ["why: a member's decisions, from its inspector to the moment", decisions],
 ];

@@ -1,5 +1,5 @@
 // Every size that people have: each panel is whole or one tap away, names never overlap, no control
-// lies beyond an edge; panels are resized and made large; words on the drawings stay free.
+// lies beyond an edge; panels are resized; words on the drawings stay free.
 
 import assert from "node:assert/strict";
 
@@ -13,9 +13,8 @@ const SIZES = [
   [360, 640], [390, 844], [560, 315], [640, 360], [700, 400], [800, 450], [820, 1180], [1024, 768],
   [1280, 720], [1366, 768], [1440, 900], [1920, 1080], [2560, 1440],
 ];
-const PANELS = ["Console", "Cluster", "Log", "Inspector", "Time"];
-/** The item of the Details menu that shows a panel. */
-const ITEMS = { Cluster: "logs", Log: "logs", Inspector: "tab-leases", Time: "tab-time" };
+/** The tab that shows each panel. */
+const TABS = { Console: null, Cluster: "cluster", Log: "log", Storage: "storage", Time: "time" };
 
 /** Runs in the page: what is wrong with what shows, in words. */
 async function look() {
@@ -52,7 +51,7 @@ async function look() {
     Cluster: whole(".learn-member .learn-shape", members) && whole(".member-name", members),
     Log: whole(".log tbody th", members) && whole(".log .log-cell", members),
     Console: whole(".prompt textarea", 1) && high(".shell", 60),
-    Inspector: whole(".inspector [role=tab][aria-selected=true]", 1) && high(".instrument", 100),
+    Storage: whole("#tab-storage[aria-selected=true]", 1) && high(".instrument", 100),
     // The timeline scrolls to its other lanes.
     Time: whole(".scrubber", 1) && all(".lane-name").filter((it) => !seen(it).cut).length >= 3,
   };
@@ -68,7 +67,7 @@ async function look() {
   return { panels, beyond, overlap };
 }
 
-/** Each panel whole, or whole after one choice in the Details menu. */
+/** Each panel whole, or whole after a tap on its tab. */
 async function judge(visitor, state) {
   const settled = () => visitor.page.evaluate(() =>
     new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
@@ -80,22 +79,13 @@ async function judge(visitor, state) {
     if (overlap) wrong.push(`${where}: names overlap`);
     return panels;
   };
-  const close = () => visitor.page.evaluate(() =>
-    document.querySelector("[data-act=close-details], [data-layout~=details] [data-act=close-side]")?.click());
-  for (const panel of PANELS) {
+  for (const [panel, tab] of Object.entries(TABS)) {
     if ((await judged("at first"))[panel]) continue;
-    await close();
-    if (ITEMS[panel]) await visitor.chooseDetails(ITEMS[panel]);
-    if ((await judged(panel))[panel]) continue;
-    // A frame of less than 450 px has room for a whole panel only once that is maximized.
-    const isLow = panel !== "Cluster" && visitor.page.viewportSize().height < 450;
-    const maximize = visitor.page.locator(panel === "Console" ? ".enlarge"
-      : `${{ Log: ".log" }[panel] ?? ".inspector"} [data-act=maximize]`);
-    if (isLow) await maximize.dispatchEvent("click");
-    if (!(await judged(panel))[panel]) wrong.push(`${panel} is not whole after a tap`);
-    if (isLow) await maximize.dispatchEvent("click");
+    if (tab) await visitor.showTab(tab);
+    // In a frame of less than 450 px, a panel scrolls.
+    if (!(await judged(panel))[panel] && visitor.page.viewportSize().height >= 450) wrong.push(`${panel} is not whole after a tap`);
   }
-  await close();
+  await visitor.showTab("store");
   assert.deepEqual(wrong, [], state);
 }
 
@@ -148,7 +138,7 @@ async function largeType(_, base) {
 
 /** Twelve rows on a desktop, and the first command above its button on a telephone. */
 async function terminal(browser, base) {
-  const visitor = await Visitor.open(browser, base, { mode: "workbench", details: false });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   for (const [width, height] of [[1366, 768], [1440, 900], [1920, 1080]]) {
     await visitor.page.setViewportSize({ width, height });
     const rows = () => visitor.page.locator(".shell").evaluate((it) =>
@@ -193,8 +183,7 @@ async function seams(browser, base) {
 
 /** A member's menu stays in sight when the window gets another size: a telephone is turned. */
 async function menu(browser, base) {
-  // In a small window, the details would replace the cluster.
-  const visitor = await Visitor.open(browser, base, { mode: "workbench", details: false });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.memberMenuButton("infra3").click();
   const menu = page.getByRole("menu", { name: "infra3 actions" });

@@ -121,7 +121,8 @@ async function vote(browser, base) {
   await visitor.exec("sim kill infra1");
   await visitor.advance(5_000);
   await visitor.pause();
-  await visitor.page.getByRole("tab", { name: /^Decisions/ }).first().click();
+  const voter = (await visitor.health("leader", /^infra[23]$/)) === "infra2" ? "infra3" : "infra2";
+  await visitor.inspectMember(voter);
   const row = visitor.page.locator(".why-list li").filter({ hasText: /grants infra\d its vote for term 3/i });
   const text = await row.first().innerText();
   assert.match(text,

@@ -8,7 +8,6 @@ import { Visitor } from "../visitor.mjs";
 const WORDS = {
   en: {
     storage: "Storage",
-    request: "Request",
     noMemory: /^This member is down\. It rebuilds the in-memory index/,
     value: "Value of r3",
     forwarded: "infra2 forwarded the request to infra1",
@@ -16,8 +15,7 @@ const WORDS = {
     awaits: "infra2 accepted the watch",
   },
   zh: {
-    storage: "存储",
-    request: "请求",
+    storage: "磁盘",
     noMemory: /^该成员已宕机。启动时会根据 key bucket 重建内存索引/,
     value: "r3 的值",
     forwarded: "infra2 把请求转发给它认定的 Leader infra1",
@@ -26,11 +24,10 @@ const WORDS = {
   },
 };
 
-/** Opens the page with a tab of the inspector chosen by the keyboard. */
+/** Opens the page with a tab chosen by the keyboard. */
 async function opened(browser, base, lang, tab, options) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, ...options });
   const { page } = visitor;
-  if (options.viewport) await visitor.showTab("revisions");
   const wanted = page.getByRole("tab", { name: tab, exact: true });
   await wanted.focus();
   await page.keyboard.press("ArrowRight");
@@ -68,22 +65,18 @@ const disk = (lang, options = {}) => async (browser, base) => {
 
 const way = (lang, options = {}) => async (browser, base) => {
   const words = WORDS[lang];
-  const visitor = await opened(browser, base, lang, words.request, options);
-  await visitor.exec("put job/1 wash --endpoints=127.0.0.1:22379");
-  const shown = visitor.byTestId("request-way");
-  await shown.getByText(words.forwarded).waitFor();
-  await shown.locator(".sequence__note").waitFor();
-
-  // Of a stream, what came last.
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, ...options });
+  const explains = async (line, text, shell) => {
+    const { stdout } = await visitor.exec(line, { shell });
+    await visitor.page.locator(".entry", { hasText: line }).locator(".entry__why").last().click();
+    await visitor.byTestId("why").getByText(text).first().waitFor();
+    await visitor.page.keyboard.press("Escape");
+    return stdout;
+  };
+  await explains("put job/1 wash --endpoints=127.0.0.1:22379", words.forwarded);
   const granted = await visitor.exec("lease grant 60");
-  const follower = "--endpoints=127.0.0.1:22379,127.0.0.1:2379";
-  const start = (line, shell) => visitor.page.evaluate(async ([line, shell]) => {
-    void (await window.etcdscopeReady).exec(line, { shell });
-  }, [line, shell]);
-  await start(`lease keep-alive ${granted.stdout.split(" ")[1]} ${follower}`, "keeper");
-  await shown.getByText(words.renewed).waitFor();
-  await start("watch job/ --prefix --endpoints=127.0.0.1:22379", "watcher");
-  await shown.getByText(words.awaits).waitFor();
+  await explains(`lease keep-alive ${granted.stdout.split(" ")[1]} --endpoints=127.0.0.1:22379`, words.renewed, "keeper");
+  await explains("watch job/ --prefix --endpoints=127.0.0.1:22379", words.awaits, "watcher");
   await fits(visitor.page);
   await visitor.leave();
 };

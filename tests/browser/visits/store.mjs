@@ -58,7 +58,7 @@ async function record(locator, selector, attribute) {
 }
 
 async function valuesInLanes(browser, base) {
-  const visitor = await open(browser, base, { details: true, viewport: { width: 1366, height: 650 } });
+  const visitor = await open(browser, base, { query: "&view=revisions", viewport: { width: 1366, height: 650 } });
   assert.equal(await visitor.byTestId("store").locator("button, [tabindex]").count(), 0);
   await run(visitor, "put hello world", "put color blue", "put hello etcd", "del color");
   await becomes(visitor, texts(lane(visitor, "hello").locator(".store-text")), ["world", "etcd"]);
@@ -84,7 +84,6 @@ async function readLine(browser, base) {
   await caption(visitor, "At revision 2, k was “one”.");
   await mouse.up();
   await visitor.button("etcdctl get k --rev=2").waitFor();
-  await visitor.page.getByRole("region", { name: "k at r2" }).waitFor();
   assert.deepEqual(await visitor.page.locator(".store-value.read").allTextContents(), ["one"]);
 
   await slider(visitor).press("ArrowRight");
@@ -180,7 +179,8 @@ async function phone(browser, base) {
 }
 
 async function leaseHeap(browser, base) {
-  const visitor = await open(browser, base, { query: "&view=leases" }, "put hello world");
+  const visitor = await open(browser, base, {}, "put hello world");
+  await visitor.showTab("heap");
   const first = await grant(visitor, 50);
   await grant(visitor, 40);
   const top = texts(visitor.byTestId("lease-heap").locator('[data-slot="0"] b'));
@@ -188,8 +188,8 @@ async function leaseHeap(browser, base) {
   await grant(visitor, 30);
   await becomes(visitor, top, ["Lease C"]);
 
-  await visitor.byTestId(`lease-${first}`).click();
-  await visitor.page.locator('.lease-table [data-followed="true"]', { hasText: first }).waitFor();
+  await visitor.byTestId("lease-heap").getByRole("button", { name: /Lease A/ }).click();
+  await visitor.byTestId("selection").getByText(first).waitFor();
   await visitor.leave();
 }
 
@@ -275,8 +275,9 @@ async function outcomes(browser, base) {
   await visitor.exec("put x y --lease=1234");
   await becomes(visitor, texts(visitor.byTestId("cluster-summary")), ["Write rejected"]);
   await becomes(visitor, texts(page.locator("[data-read] text")), Array(3).fill(`rev ${(await visitor.state()).revision}`));
-  await visitor.chooseDetails("logs");
+  await visitor.showTab("log");
   await becomes(visitor, async () => await page.locator(".log td.tint-rejected").count(), 3);
+  await visitor.showTab("store");
 
   const { time } = await visitor.state();
   await visitor.advance(20_000);

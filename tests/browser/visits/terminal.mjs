@@ -205,7 +205,7 @@ async function twoShells(browser, base) {
   assert.doesNotMatch(await log.innerText(), /watch/, "the shell is not shown alone");
   await visitor.button("Show all").click();
   await log.locator('.entry:has([data-name="shell 2"])', { hasText: /PUT\s*rev 3\s*k\s*w/ }).waitFor();
-  await visitor.shellMenu("Close shell 1");
+  await visitor.chooseFromMenu("Close shell 1");
   await visitor.until(async () => (await visitor.shellChips().count()) === 1, "not closed");
   await visitor.leave();
 }
@@ -230,8 +230,10 @@ async function searchAndCopy(browser, base) {
   await visitor.until(async () => (await place.innerText()) === "2/3", "did not go back");
   await keys(visitor, "Escape");
   await find.waitFor({ state: "detached" });
-  await visitor.shellMenu("Copy commands and output");
-  await visitor.page.getByRole("status").filter({ hasText: "Copied" }).waitFor();
+  await visitor.share();
+  await visitor.chooseExport("Copy the console");
+  await visitor.page.getByRole("dialog").getByText("Commands and output copied.").waitFor();
+  await keys(visitor, "Escape");
   assert.equal(await clipboard(), [
     "$ etcdctl put apple 1", "OK", "$ sim kill infra3", "$ etcdctl put pear 2", "OK",
     "$ etcdctl get apple", "apple", "1", "",
@@ -245,7 +247,8 @@ async function searchAndCopy(browser, base) {
     "etcdctl put apple 1", "OK", "sim kill infra3", "infra3 killed", "etcdctl put pear 2", "OK",
     "etcdctl get apple", "apple", "1",
   ]);
-  await visitor.shellMenu("Copy as script");
+  await visitor.share();
+  await visitor.chooseExport("Copy as script");
   await visitor.until(async () => /^etcdscope 10 [^]*\$ etcdctl put pear 2\n/.test(await clipboard()),
     "no script");
   await visitor.leave();

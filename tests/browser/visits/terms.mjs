@@ -63,10 +63,10 @@ const mouse = (lang) => async (browser, base) => {
   await term(visitor, "follower").hover();
   await explains(visitor, "follower", words.follower);
   await page.keyboard.press("Escape");
-  await page.locator(".log [data-act=maximize]").click();
+  await visitor.showTab("log");
   await term(visitor, "replicate").hover();
   await explains(visitor, "replicate", words.replicate);
-  await page.locator(".log [data-act=maximize]").click();
+  await page.keyboard.press("Escape");
   await term(visitor, "election-timer").hover();
   await explains(visitor, "election-timer", words.timer);
   await page.keyboard.press("Escape");
@@ -144,21 +144,21 @@ const touch = (lang) => async (browser, base) => {
   await visitor.leave();
 };
 
-/** In *Request* the way's parts and the answer's fields explain themselves, in the legend the
+/** In an explanation the way's parts and the answer's fields explain themselves, in the legend the
  *  names of messages; a field is lit by a press as before. */
 const request = (lang) => async (browser, base) => {
   const words = WORDS[lang];
   const visitor = await opened(browser, base, { lang });
   const { page } = visitor;
   await visitor.types("etcdctl put hello world", "OK");
-  await page.locator("#tab-request").click();
+  await visitor.showRequest();
   const said = async (place, wanted) => {
     await place.hover();
     await explanation(visitor).getByText(wanted).waitFor({ timeout: 5_000 });
     await page.keyboard.press("Escape");
     await closed(visitor);
   };
-  await said(visitor.byTestId("request-way").locator("[data-explains=term]"), words.raftTerm);
+  await said(visitor.byTestId("why").locator("[data-explains=term]"), words.raftTerm);
   const field = (id, name) => visitor.byTestId(id).getByRole("rowheader", { name, exact: true });
   await said(field("tongue-answer", "raft_term").locator("span"), words.raftTerm);
   await field("tongue-stored", "lease").locator("span").click();
@@ -166,6 +166,7 @@ const request = (lang) => async (browser, base) => {
     async () => (await page.locator(".tongues").getAttribute("data-lit")) === "lease",
     "a press does not light the field",
   );
+  await visitor.byTestId("why").getByRole("button", { name: "Close", exact: true }).click();
   await visitor.button(words.legend).click();
   await said(page.locator(".legend [data-explains=MsgApp]"), words.message);
   await visitor.leave();
@@ -187,7 +188,7 @@ const early = (press, options) => async (browser) => {
 };
 
 export const visits = [
-  ["terms: in Request and the legend, in English", request("en"), { full: true }],
+  ["terms: in a request and the legend, in English", request("en"), { full: true }],
   ["terms: pressed before they can answer", early("click", { viewport: { width: 1024, height: 768 } }), { full: true, published: true }],
   ["terms: touched before they can answer", early("tap", phone), { full: true, published: true }],
   ["terms: explained to a mouse, in English", mouse("en"), { full: true }],

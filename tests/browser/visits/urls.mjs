@@ -5,8 +5,8 @@ import assert from "node:assert/strict";
 import { Learner } from "../learn.mjs";
 
 const step = (number) => `[data-testid=step-${number}][aria-current]`;
-const panel = (name) => `.learn[data-maximized=${name}]`;
-const TABS = ["revisions", "leases", "watchers", "storage", "decisions", "request", "checks", "time"];
+const place = (name) => `[data-alone] [data-place=${name}]:not([inert])`;
+const tab = (id) => `${place("tabs")} #tab-${id}[aria-selected=true]`;
 
 /** A query string, and a selector that must match a visible element. */
 const COMMON = [
@@ -14,7 +14,7 @@ const COMMON = [
   ["mode=playground", "[data-tab=playground]"],
   ["mode=lessons", "[data-tab=lessons] [data-testid=catalog]"],
   ["lesson=core-elections&goto=3", `.player ${step(3)}`],
-  ["view=leases", `${panel("details")} #tab-leases[aria-selected=true]`],
+  ["view=leases", tab("store")],
   ["run=etcdctl+put+a+1%0Aetcdctl+put+a+2", ".learn [data-testid=health-revision]:text-is('r3')"],
 ];
 
@@ -26,8 +26,10 @@ const OTHERS = [
   ["world=members=7+snapshot-count=10", ".learn [data-testid=node-infra7]"],
   ["world=nonsense", ".learn [data-testid=node-infra3]"],
   ["mode=learn&members=5", "[data-tab=playground]"],
-  ...["cluster", "log", "terminal", "program"].map((name) => [`view=${name}`, panel(name)]),
-  ...TABS.map((name) => [`view=${name}`, `${panel("details")} #tab-${name}[aria-selected=true]`]),
+  ...Object.entries({ cluster: "cluster", decisions: "cluster", terminal: "console", request: "console", program: "editor" })
+    .map(([view, name]) => [`view=${view}`, place(name)]),
+  ...["revisions", "watchers"].map((name) => [`view=${name}`, tab("store")]),
+  ...["log", "storage", "checks", "time"].map((name) => [`view=${name}`, tab(name)]),
   ["view=redis&world=redis=true", "#tab-sides[aria-selected=true]"],
   ["view=story", "[data-testid=catalog]"],
   ["view=store", "html[data-view=store] .store-body"],

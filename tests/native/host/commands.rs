@@ -6,7 +6,7 @@ use std::{cell::RefCell, rc::Rc};
 use playground_logic::Command;
 use session::view::Landmark;
 use ui_base::{
-    command::{InspectorTab, LayoutCommand, PanelId, Splitter, UiCommand},
+    command::{LayoutCommand, PictureTab, Splitter, UiCommand},
     platform::route::Mode,
 };
 use ui_host::{
@@ -172,28 +172,29 @@ fn moved_edges_are_saved() {
 #[test]
 fn focusing_the_prompt_first_reveals_the_console() {
     let user = User::in_playground();
-    user.dispatch(LayoutCommand::ToggleMaximized(PanelId::Cluster));
+    user.dispatch(LayoutCommand::ShowView("cluster".to_owned()));
     assert_eq!(
         effects_of(&user, UiCommand::FocusPrompt),
         [Effect::App(AppEffect::FocusPrompt)]
     );
-    assert_eq!(user.ui().layout().maximized, None);
+    assert_eq!(user.ui().layout().alone, None);
 }
 
 #[test]
 fn digit_selects_and_focuses_one_of_the_available_tabs() {
     let (user, _workbench) = workbench();
-    let focus = Effect::Playground(PlaygroundEffect::FocusTab(InspectorTab::Leases));
+    let focus = Effect::Playground(PlaygroundEffect::FocusTab(PictureTab::Logs));
     assert_eq!(
         effects_of(&user, UiCommand::SelectTabAt(1)).last(),
         Some(&focus)
     );
-    assert_eq!(user.ui().layout().tab, Some(InspectorTab::Leases));
+    assert_eq!(user.ui().layout().tab, PictureTab::Logs);
     assert_eq!(
         effects_of(&user, UiCommand::SelectTabAt(7)),
         [Effect::Playground(PlaygroundEffect::OpenEditor)]
     );
-    assert_eq!(user.handle(UiCommand::SelectTabAt(8)), None);
+    // Only a cluster with Redis has a seventh tab.
+    assert_eq!(user.handle(UiCommand::SelectTabAt(6)), None);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 //! and replaying them.
 
 use super::*;
-use session::{Seek, view::TraceTarget};
+use session::Seek;
 
 /// Scripts in the style of etcd tutorials, each with its expected output. Each runs in a new
 /// session.
@@ -155,10 +155,7 @@ fn first_requests_of_a_long_loop_stay_listed() {
         "for i in $(seq 400); do put k$i v; done",
     );
     advance(&mut session, Micros::from_secs(1));
-    let shown = |session: &Session| {
-        let calls = session.requests(&TraceTarget::Nothing).calls;
-        calls.iter().map(|call| call.key).collect::<Vec<_>>()
-    };
+    let shown = Session::latest_requests;
     let first = shown(&session);
     assert_eq!(first.len(), 20);
     advance(&mut session, Micros::from_secs(20));

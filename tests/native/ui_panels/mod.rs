@@ -12,7 +12,6 @@ mod link_faults;
 mod machine_faults;
 mod raft_log;
 mod raft_rules;
-mod request_trace;
 mod revisions;
 mod sample_decisions;
 pub(super) mod store;

@@ -35,9 +35,9 @@ fn key_inspector_shows_what_changed_and_explains_each_field() {
         "<ins>9090</ins>",
         "Revision 2 had <del>\"port\":8080</del>",
         "Lease A",
-        "r2: the revision at which this key was created (generation 1).",
+        "rev 2: the revision at which this key was created (generation 1).",
         "infra1 reports 199 s left",
-        "log entry #11, term t2 · shell 1 at",
+        "log entry 11, term 2 · shell 1 at",
     ] {
         assert!(html.contains(text), "{text}: {html}");
     }

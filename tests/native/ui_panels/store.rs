@@ -12,7 +12,7 @@ use ui_store::{
     i18n::StoreStrings as _,
     store::{
         StoreDiagram,
-        layout::{LayoutOptions, RowSize, StoreLayout, needed_rows_height},
+        layout::{LayoutOptions, RowSize, StoreLayout},
         state::DiagramState,
     },
 };
@@ -101,6 +101,9 @@ pub(crate) fn playground_layout(view: &StoreModel, height: f64) -> StoreLayout {
     )
 }
 
+/// The room for the playground's rows in a window of 1366×650.
+pub(crate) const ROWS_HEIGHT: f64 = 188.0;
+
 fn render(
     view: &StoreModel,
     read: Option<u64>,
@@ -109,7 +112,7 @@ fn render(
     strings: &'static Strings,
 ) -> String {
     let layout = match has_console {
-        true => playground_layout(view, needed_rows_height(view, 880.0)),
+        true => playground_layout(view, ROWS_HEIGHT),
         false => StoreLayout::new(
             view,
             strings.store(),
@@ -132,7 +135,6 @@ fn render(
         has_console,
         is_filtered: false,
         presentation: None,
-        followed: None,
     };
     let host = Host::new(initial_session::new_session());
     render_html(picture.render_body()) + &render_html(picture.render_caption(&host))

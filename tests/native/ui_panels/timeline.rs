@@ -129,6 +129,7 @@ fn render_timeline_with_height(
         ..TimeWindow::default()
     };
     let shown = TimelineDiagram {
+        lease_letter: &|_| "A".to_owned(),
         view,
         members: &three_members(),
         lens,
@@ -148,7 +149,7 @@ fn timeline_rows_show_each_event_with_its_time() {
         english_strings(),
     );
     assert!(
-        html.contains("t2 · infra1") && html.contains("t3 · infra2"),
+        html.contains("term 2 · infra1") && html.contains("term 3 · infra2"),
         "{html}"
     );
     assert!(html.contains("<title>t3, infra2 elected, 16.000 s</title>"));
@@ -157,14 +158,14 @@ fn timeline_rows_show_each_event_with_its_time() {
     assert!(html.contains("x=\"25\" y=\"27\" width=\"325\""), "{html}");
     assert!(html.contains("x=\"400\" y=\"27\" width=\"600\""), "{html}");
     assert!(html.contains("<title>infra1 killed until 19.000, 14.000 s</title>"));
-    assert!(html.contains("<title>#28, put, r14, 26.000 s</title>"));
+    assert!(html.contains("<title>#28, put, rev 14, 26.000 s</title>"));
     assert!(html.contains("<title>etcdctl put hello world, shell 1, 3.000 s</title>"));
     assert!(html.contains("etcdctl get hello and 2 more"));
     assert!(
         html.contains("data-made=\"false\" d=\"M-3-5.5"),
         "a read is hollow"
     );
-    assert!(html.contains("<title>lease 326978bac6823905, 24.000 s</title>"));
+    assert!(html.contains("<title>lease A, 24.000 s</title>"));
     assert!(html.contains("<title>fork A, forked at 20.300</title>"));
     assert_eq!(
         count_matches(&html, "aria-pressed=\"true\""),
@@ -222,7 +223,7 @@ fn future_is_shaded_and_shows_scheduled_events() {
         &RequestTrace::default(),
         english_strings(),
     );
-    assert!(html.contains("…6823905 expires at 38.000"), "{html}");
+    assert!(html.contains("Lease A expires at 38.000"), "{html}");
     assert!(html.contains("infra3 times out at 28.000"));
     let veil = html.find("veil-future").expect("the future is shaded");
     let plans = html
@@ -239,7 +240,7 @@ fn future_is_shaded_and_shows_scheduled_events() {
     let mut later = sample_timeline();
     later.scheduled[1].time = secs(90);
     let html = render_timeline(&later, &RequestTrace::default(), english_strings());
-    assert!(html.contains("…6823905 expires at 90.000 →"), "{html}");
+    assert!(html.contains("Lease A expires at 90.000 →"), "{html}");
     let past = Timeline {
         at: secs(15),
         past: true,
@@ -259,7 +260,7 @@ fn commit_labels_never_overlap() {
     let html = render_timeline(&view, &RequestTrace::default(), english_strings());
     assert_eq!(count_matches(&html, "data-kind=\"commit\""), 50);
     assert_eq!(count_matches(&html, ">r"), 1, "{html}");
-    assert!(html.contains(">r51<"));
+    assert!(html.contains(">rev 51<"));
     let dense = CommitMark {
         count: 64,
         ..commit_mark(secs(9), 80, Some(70))
@@ -305,7 +306,7 @@ fn short_panel_hides_branches_but_shows_faults_and_commits() {
         120.0,
     );
     assert!(!html.contains("fork A") && html.contains("infra1 killed"));
-    assert!(html.contains("#28, put, r14") && html.contains("expires at"));
+    assert!(html.contains("#28, put, rev 14") && html.contains("expires at"));
 }
 
 #[test]

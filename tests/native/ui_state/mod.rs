@@ -1,5 +1,6 @@
 //! Tests of the web app's mode, selection and layout, and of what a change renders again.
 
+mod frame;
 mod layout;
 mod rendering;
 mod selection;

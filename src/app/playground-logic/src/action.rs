@@ -6,8 +6,8 @@ use crate::{Command, Subject, Unavailable, command::Writer, facts};
 use ctl::client::prefix_end;
 use etcd::api::{
     CompactionRequest, Compare, CompareResult, CompareTarget, DeleteRangeRequest,
-    LeaseGrantRequest, LeaseKeepAliveRequest, LeaseRevokeRequest, PutRequest, RangeRequest,
-    Request, RequestOp, TxnRequest, WatchCreateRequest, compare::TargetUnion, request_op,
+    LeaseKeepAliveRequest, LeaseRevokeRequest, PutRequest, RangeRequest, Request, RequestOp,
+    TxnRequest, WatchCreateRequest, compare::TargetUnion, request_op,
 };
 use forms::ClientRequest;
 use session::{
@@ -17,17 +17,13 @@ use session::{
 };
 use units::LeaseId;
 
-/// The TTL of the lease that is offered for a key without one.
-const OFFERED_TTL_SECS: i64 = 60;
-/// The number of leases that a key is offered to be attached to.
-const OFFERED_LEASES_MAX: usize = 2;
+/// The number of a lease's clients that its inspector offers to stop, so that it has at most four buttons.
+const OFFERED_STOPS_MAX: usize = 2;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ActionKind {
     /// Puts the current value, for the user to edit. The key keeps its lease.
     Change,
-    /// Like `Change`, unless the key has been written or deleted meanwhile.
-    WriteIfUnchanged,
     /// Puts an old value, unless the key has changed meanwhile. The key keeps its current lease.
     /// `loses_lease` says that the old value had a lease, and the restored one will have none.
     Restore {
@@ -39,10 +35,6 @@ pub enum ActionKind {
     Watch,
     WatchFrom(u64),
     Compact(u64),
-    /// Grants a lease with this TTL in seconds, which the key can then be attached to.
-    Grant(i64),
-    /// Attaches the key to the lease with this label.
-    Attach(String),
     Renew,
     KeepRenewing,
     /// Like `KeepRenewing`, for a lease whose job has lost its only member.
@@ -272,44 +264,10 @@ impl List<'_> {
     }
 
     fn add_for_current_value(&mut self, latest: &KeyDetail) {
-        let (session, keys) = (self.writer.session, (latest.key.clone(), Bytes::new()));
+        let keys = (latest.key.clone(), Bytes::new());
         self.add_call(ActionKind::Change, Request::Put(put(latest, &latest.value)));
-        self.add_call(
-            ActionKind::WriteIfUnchanged,
-            put_if_unchanged(latest, &latest.value),
-        );
         self.add_watch(keys.clone(), None);
         self.add_call(ActionKind::Delete, delete(keys));
-        if has_lease(latest) {
-            return;
-        }
-        // Leases without keys come first, because the user has probably just granted one for this key.
-        let leases = session.leases().leases;
-        let keyless = leases.iter().rev().filter(|lease| lease.keys_count == 0);
-        if keyless.clone().next().is_none() {
-            self.add_call(
-                ActionKind::Grant(OFFERED_TTL_SECS),
-                Request::LeaseGrant(LeaseGrantRequest {
-                    ttl: OFFERED_TTL_SECS,
-                    id: 0,
-                }),
-            );
-        }
-        for lease in keyless
-            .chain(leases.iter().rev().filter(|lease| lease.keys_count > 0))
-            .take(OFFERED_LEASES_MAX)
-        {
-            let attach = PutRequest {
-                key: latest.key.clone(),
-                lease: lease.id.0,
-                ignore_value: true,
-                ..PutRequest::default()
-            };
-            self.add_call(
-                ActionKind::Attach(session.lease_letter(lease.id)),
-                Request::Put(attach),
-            );
-        }
     }
 
     fn add_for_revision(&mut self, revision: u64) {
@@ -361,7 +319,7 @@ impl List<'_> {
                 ClientRequest::KeepAlive(id),
             );
         }
-        for job in jobs {
+        for job in jobs.into_iter().take(OFFERED_STOPS_MAX) {
             self.add_stop(job);
         }
         self.add_call(

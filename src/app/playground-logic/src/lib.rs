@@ -72,11 +72,6 @@ impl Subject {
         matches!(self, Self::Line { .. } | Self::Entry(..))
     }
 
-    /// Whether one request can be traced from it.
-    pub const fn is_traceable(&self) -> bool {
-        self.is_request() || matches!(self, Self::Key { .. } | Self::Lease(_))
-    }
-
     /// Returns the change that a selected key stands for in the store of `member`.
     pub fn change(&self, session: &Session, member: usize) -> Option<(Bytes, Revision)> {
         let Self::Key { key, revision } = self else {

@@ -1,6 +1,6 @@
 //! The commands and the state of `ui_state`, for the crates that draw them.
 
 pub use ui_state::{
-    EdgePositions, ExplanationPath, InspectorTab, Layout, LayoutCommand, PanelId, PhonePicture,
-    Selection, SidePanel, Splitter, UiCommand, UiState, WhatIf,
+    Alone, EdgePositions, ExplanationPath, Layout, LayoutCommand, PictureTab, Splitter, Typing,
+    UiCommand, UiState, WhatIf, frame,
 };

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::{
     i18n::{FeatureStrings as _, saved_session::SavedSessionStrings},
-    persistence::{database_copy, document::script_of, restore, start_new_session},
+    persistence::{database_copy, document::script_of, restore},
     screens,
 };
 use ui_base::{
@@ -88,7 +88,6 @@ pub fn render_restore_notice(host: &Host, words: &'static Strings) -> Html {
                     RestoreStatus::Available { .. } => button(strings.restore, restore::retry_offered_session),
                     RestoreStatus::Restoring { .. } => button(strings.stop, restore::cancel),
                     RestoreStatus::Restored { others: 1.., .. } => button(words.my_work().title, |host| screens::open(host, Screen::MyWork)),
-                    RestoreStatus::Restored { .. } => button(strings.new_session, |host| start_new_session(host, None)),
                     RestoreStatus::NeedsFile => html! {
                         <>
                             { file_prompt.map(|(_, choose)| choose) }
@@ -104,7 +103,7 @@ pub fn render_restore_notice(host: &Host, words: &'static Strings) -> Html {
                         </>
                     },
                     RestoreStatus::StorageFull => screens::render_export_button(host, words, Variant::Normal, Size::Medium),
-                    RestoreStatus::Idle | RestoreStatus::Abandoned => Html::default(),
+                    RestoreStatus::Restored { .. } | RestoreStatus::Idle | RestoreStatus::Abandoned => Html::default(),
                 } }
                 if !matches!(status, RestoreStatus::Restoring { .. }) {
                     { button(strings.dismiss, |host| host.set_restore_status(RestoreStatus::Idle)) }

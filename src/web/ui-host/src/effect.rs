@@ -4,7 +4,7 @@
 //! time. An effect whose owner is not on the screen is dropped.
 
 use playground_logic::Command;
-use ui_base::command::{EdgePositions, InspectorTab};
+use ui_base::command::{EdgePositions, PictureTab};
 
 /// The components that perform effects. Each calls [`crate::host::use_effect_owner`], except the guide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,6 +35,7 @@ pub enum Effect {
     Playground(PlaygroundEffect),
     /// Has the console show one shell alone, or all of them.
     FilterConsole(Option<String>),
+    SearchConsole,
     Prompt(PromptEffect),
     Store(StoreEffect),
     Cluster(ClusterEffect),
@@ -49,7 +50,7 @@ impl Effect {
         match self {
             Self::App(_) => Owner::App,
             Self::Playground(_) => Owner::Playground,
-            Self::FilterConsole(_) => Owner::Console,
+            Self::FilterConsole(_) | Self::SearchConsole => Owner::Console,
             Self::Prompt(_) => Owner::Prompt,
             Self::Store(_) => Owner::Store,
             Self::Cluster(_) => Owner::Cluster,
@@ -71,7 +72,7 @@ pub enum AppEffect {
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum PlaygroundEffect {
-    FocusTab(InspectorTab),
+    FocusTab(PictureTab),
     OpenEditor,
     OpenLessons,
     ToggleShortcutsDialog,

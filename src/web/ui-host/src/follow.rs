@@ -7,16 +7,18 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::host::{Host, Session, use_host_value};
+use crate::host::{Host, use_host_value};
 pub use playground_logic::Subject;
 pub use session::view::RequestTrace;
-use ui_base::command::UiCommand;
+use ui_base::{
+    command::{LayoutCommand, PictureTab, UiCommand},
+    platform::browser,
+};
 
-/// The selected subject and member that all panels share, with the callbacks that change them.
+/// The selected subject that all panels share, with the callback that changes it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SharedSelection {
-    /// What the inspector shows. In the details, a command or a log entry stands for the first key
-    /// that it changed.
+    /// What the inspector shows. A command or a log entry stands for the first key that it changed.
     pub subject: Option<Subject>,
     /// The step of `trace` that is selected. A key names the revision of its selected change.
     pub traced: Option<Subject>,
@@ -26,51 +28,37 @@ pub struct SharedSelection {
     pub change: Option<KeyRevision>,
     /// A callback that selects a subject, or clears the selection.
     pub select: Callback<Option<Subject>>,
-    /// The step that going back in the history would select.
-    pub back: Option<Subject>,
-    pub forward: Option<Subject>,
-    /// The index of the member whose store is shown. Unless the user chose one, it is the session's
-    /// default.
-    pub member: usize,
-    /// A callback that selects the member whose store is shown. Passing `None` restores the
-    /// default.
-    pub select_member: Callback<Option<usize>>,
 }
 
 impl SharedSelection {
-    /// Returns the host's selection, with the callbacks of `self`.
+    /// Returns the host's selection, with the callback of `self`.
     #[must_use]
     pub fn updated(&self, host: &Host) -> Self {
-        let ui = host.ui();
-        let has_details = ui.layout().tab.is_some();
-        let selection = ui.selection();
-        let default_member = || host.read(Session::best_informed_member);
-        let member = selection.member.unwrap_or_else(default_member);
-        let change_of = |subject: &Subject| host.read(|session| subject.change(session, member));
-        let step_of = |subject: &Subject| match subject {
-            _ if subject.is_request() => Some(subject.clone()),
-            // Only the details trace a key or a lease.
-            _ if !has_details => None,
-            Subject::Lease(_) => Some(subject.clone()),
-            _ => change_of(subject).map(Subject::of_change),
+        let Some(selected) = host.ui().selection().cloned() else {
+            return Self {
+                select: self.select.clone(),
+                ..Self::default()
+            };
         };
-        let traced = selection.current().and_then(step_of);
+        let change_of = |subject: &Subject| {
+            host.read(|session| subject.change(session, session.best_informed_member()))
+        };
+        let traced = match selected.is_request() || matches!(selected, Subject::Lease(_)) {
+            true => Some(selected.clone()),
+            false => change_of(&selected).map(Subject::of_change),
+        };
         let target = Subject::trace_target(traced.as_ref());
         let trace = host.read(|session| session.request_trace(&target));
         let first_change = trace.changes.first().cloned();
-        let changed_key = first_change.clone().filter(|_| has_details);
         Self {
-            subject: ui
-                .details()
-                .cloned()
-                .or(changed_key.map(Subject::of_change)),
+            subject: match selected.is_request() {
+                true => first_change.clone().map(Subject::of_change),
+                false => Some(selected),
+            },
             change: traced.as_ref().and_then(change_of).or(first_change),
             traced,
             trace: Rc::new(trace),
-            back: selection.previous().and_then(step_of),
-            forward: selection.next().and_then(step_of),
-            member,
-            ..self.clone()
+            select: self.select.clone(),
         }
     }
 
@@ -92,14 +80,23 @@ impl SharedSelection {
 pub fn use_shared_selection(host: &Host) -> SharedSelection {
     let callbacks = use_memo((), |()| {
         let host = host.clone();
-        let dispatch = Callback::from(move |command: UiCommand| host.dispatch(command));
         SharedSelection {
-            select: dispatch.reform(UiCommand::Select),
-            select_member: dispatch.reform(UiCommand::SelectMember),
+            select: Callback::from(move |subject| host.dispatch(UiCommand::Select(subject))),
             ..SharedSelection::default()
         }
     });
     use_host_value(host, move |host| callbacks.updated(host))
+}
+
+/// Selects the tab that shows a log entry or a key, and scrolls an entry into view.
+pub fn reveal_in_panel(host: &Host, target: &Subject) {
+    if let Subject::Entry(index, term) = target {
+        let (index, term) = (index.0, term.0);
+        host.dispatch(LayoutCommand::SelectTab(PictureTab::Logs));
+        browser::reveal_when_rendered(format!(".log [data-index=\"{index}\"][data-of=\"{term}\"]"));
+    } else {
+        host.dispatch(LayoutCommand::SelectTab(PictureTab::Store));
+    }
 }
 
 /// A key and one of its revisions.

@@ -36,18 +36,12 @@ pub mod host;
 pub mod i18n;
 pub mod jobs;
 pub mod snapshot_viewer;
-pub mod trace_bar;
 
 pub use host::active_shell;
 
 use follow::SharedSelection;
 use host::Host;
-use ui_base::{
-    command::{LayoutCommand, PanelId, SidePanel},
-    components::IconButton,
-    drawing::icon::Glyph,
-    i18n::Strings,
-};
+use ui_base::i18n::Strings;
 use yew::prelude::*;
 
 /// The properties that every panel of the web app receives.
@@ -89,21 +83,4 @@ fn Live(props: &LiveProps) -> Html {
 pub fn render_live(pane: &PanelProps, render: impl Fn(PanelProps) -> Html + 'static) -> Html {
     let render = Callback::from(render);
     html! { <Live pane={pane.clone()} {render} /> }
-}
-
-/// Renders the button in the head of a panel that maximizes it, or shows all panels again.
-pub fn render_maximize_button(pane: &PanelProps, panel: PanelId, name: &str) -> Html {
-    let (icon, label) = match pane.host.ui().layout().maximized == Some(panel) {
-        true => (Glyph::Shrink, pane.words.app.show_all.to_owned()),
-        false => (Glyph::Expand, (pane.words.app.enlarge)(name)),
-    };
-    html! { <IconButton {icon} act="maximize" {label} onclick={pane.host.on_click(LayoutCommand::ToggleMaximized(panel))} /> }
-}
-
-/// Renders the button that closes the panel beside the cluster.
-pub fn render_close_side_button(pane: &PanelProps, name: &str) -> Html {
-    let close = pane
-        .host
-        .on_click(LayoutCommand::ShowSide(SidePanel::Closed));
-    html! { <IconButton icon={Glyph::Cross} act="close-side" label={(pane.words.app.hide)(name)} onclick={close} /> }
 }

@@ -6,7 +6,7 @@ use session::view::Landmark;
 use crate::{
     edges::EdgePositions,
     explanation::ExplanationPath,
-    layout::{LayoutCommand, PhonePicture},
+    layout::LayoutCommand,
     targets::{Mode, Splitter},
 };
 
@@ -18,11 +18,6 @@ pub enum UiCommand {
     SwitchSession,
     /// Selects a subject in every panel, or clears the selection.
     Select(Option<Subject>),
-    /// Goes back in the selection's history.
-    SelectPrevious,
-    SelectNext,
-    /// Chooses the member whose store is shown. `None` restores the default.
-    SelectMember(Option<usize>),
     /// Opens an explanation, or closes it.
     Explain(Option<ExplanationPath>),
     /// Returns to the explanation that led to the open one, or else closes it.
@@ -33,22 +28,20 @@ pub enum UiCommand {
     RevealRow(bool),
     /// Opens or closes the playground's Go editor.
     ShowEditor(bool),
-    /// Has a phone put the open Go editor away to show the output and a picture, or return to the code.
+    /// Has a small window put the open Go editor away to show the console, or return to the code.
     ShowProgramResult(bool),
-    /// Reports the picture in which the latest command's effect can be seen.
-    SuggestPicture(PhonePicture),
-    /// Chooses the picture that a phone shows. `None` returns to the suggested one.
-    ChoosePicture(Option<PhonePicture>),
     /// Sets a panel's size in thousandths of its container. `None` restores the default.
     MoveEdge(Splitter, Option<u32>),
     /// Replaces the sizes of all panels.
     SetEdges(EdgePositions),
     Layout(LayoutCommand),
-    /// Selects and focuses the tab of the details with this index.
+    /// Selects and focuses the picture's tab with this index, or opens the Go editor.
     SelectTabAt(usize),
     /// Makes the prompt type into this shell, which a console with named shells then shows alone. `None` shows every
     /// shell again.
     ShowShell(Option<String>),
+    /// Opens the console's search field.
+    SearchConsole,
     /// Reveals the terminal if it is hidden, and focuses its prompt.
     FocusPrompt,
     /// Replaces the text at the active shell's prompt, without running it.
@@ -92,7 +85,7 @@ impl From<LayoutCommand> for UiCommand {
     }
 }
 
-/// The single-key shortcuts, spelled as in `aria-keyshortcuts`. Digits select the tabs of the details.
+/// The single-key shortcuts, spelled as in `aria-keyshortcuts`. Digits select the picture's tabs.
 static SHORTCUTS: &[(&str, UiCommand)] = &[
     ("`", UiCommand::FocusPrompt),
     ("?", UiCommand::ShowShortcuts),

@@ -1,109 +1,146 @@
-//! What the playground shows besides its console, and the pure reducer that changes it.
-
-use crate::targets::{InspectorTab, PanelId};
+//! What the user has chosen to see in the playground, and the pure reducer that changes it.
+//! [`crate::frame`] decides where it stands.
 
 /// A change to the [`Layout`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LayoutCommand {
-    /// Shows only the panel or tab that a value of the URL parameter `view` names.
+    /// Shows only the place that a value of the URL parameter `view` names.
     ShowView(String),
-    ToggleMaximized(PanelId),
-    Unmaximize,
-    /// Opens the details on this tab.
-    SelectTab(InspectorTab),
-    CloseDetails,
-    ShowSide(SidePanel),
+    /// Reverses `ShowView`.
+    ShowAll,
+    SelectTab(PictureTab),
     ShowMessages(bool),
-    /// Shows the decisions of one member, or of all.
-    ShowDecisions(Option<usize>),
+    /// Pulls a narrow window's sheet up, or pushes it down.
+    RaiseSheet(bool),
+    /// Reports what an on-screen keyboard types into.
+    ReportTyping(Option<Typing>),
 }
 
-/// One of the two pictures, of which a phone has room for one.
+/// A tab of the upper picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum PhonePicture {
+pub enum PictureTab {
     #[default]
     Store,
+    /// Only where the cluster has no room of its own.
     Cluster,
+    Logs,
+    Heap,
+    /// A member's WAL, in-memory state and database file.
+    Storage,
+    Timeline,
+    /// The invariant checks, and the switches for Raft's safety rules.
+    Rules,
+    /// Only if the simulation includes Redis.
+    Redis,
 }
 
-impl PhonePicture {
-    pub const ALL: [Self; 2] = [Self::Store, Self::Cluster];
+impl PictureTab {
+    pub const ALL: [Self; 8] = [
+        Self::Store,
+        Self::Cluster,
+        Self::Logs,
+        Self::Heap,
+        Self::Storage,
+        Self::Timeline,
+        Self::Rules,
+        Self::Redis,
+    ];
 
-    pub const fn as_str(self) -> &'static str {
+    pub fn available(has_cluster: bool, has_redis: bool) -> impl Iterator<Item = Self> {
+        Self::ALL.into_iter().filter(move |tab| match tab {
+            Self::Cluster => has_cluster,
+            Self::Redis => has_redis,
+            _ => true,
+        })
+    }
+
+    /// Returns the DOM ID of the tab's button, under which a session saves the tab too.
+    pub const fn id(self) -> &'static str {
         match self {
-            Self::Store => "store",
-            Self::Cluster => "cluster",
+            Self::Store => "tab-store",
+            Self::Cluster => "tab-cluster",
+            Self::Logs => "tab-log",
+            Self::Heap => "tab-heap",
+            Self::Storage => "tab-storage",
+            Self::Timeline => "tab-time",
+            Self::Rules => "tab-checks",
+            Self::Redis => "tab-sides",
         }
+    }
+
+    pub fn from_id(id: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|tab| tab.id() == id)
     }
 }
 
-/// What stands beside the cluster while nothing is selected.
+/// The part of the playground that is shown without the rest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SidePanel {
-    Logs,
-    Heap,
-    Closed,
+pub enum Alone {
+    /// The tabs and their picture.
+    Picture,
+    /// The same, above the cluster if there is room. The Raft logs then stand in for the cluster's tab.
+    Pictures,
+    Console,
+    Editor,
+}
+
+/// Leads each value of the URL parameter `view` to the place that has its job.
+const VIEWS: [(&str, Alone, PictureTab); 15] = [
+    ("cluster", Alone::Pictures, PictureTab::Cluster),
+    ("log", Alone::Picture, PictureTab::Logs),
+    ("terminal", Alone::Console, PictureTab::Store),
+    ("program", Alone::Editor, PictureTab::Store),
+    ("store", Alone::Picture, PictureTab::Store),
+    ("revisions", Alone::Picture, PictureTab::Store),
+    // The inspector has the details of a lease, a watch and a member, and *Why?* those of a request.
+    ("leases", Alone::Picture, PictureTab::Store),
+    ("watchers", Alone::Picture, PictureTab::Store),
+    ("decisions", Alone::Picture, PictureTab::Cluster),
+    ("request", Alone::Console, PictureTab::Store),
+    ("storage", Alone::Picture, PictureTab::Storage),
+    ("time", Alone::Picture, PictureTab::Timeline),
+    ("checks", Alone::Picture, PictureTab::Rules),
+    ("redis", Alone::Picture, PictureTab::Redis),
+    ("sides", Alone::Picture, PictureTab::Redis),
+];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Typing {
+    Command,
+    Code,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Layout {
-    /// The open tab of the details, which take the store's place.
-    pub tab: Option<InspectorTab>,
-    /// The user's choice. Without one, the logs are shown with the messages, and while presenting.
-    pub side: Option<SidePanel>,
-    /// Whether the cluster shows every message and timer, and the logs every entry.
+    pub tab: PictureTab,
+    pub alone: Option<Alone>,
+    /// Whether the cluster shows every message and timer.
     pub shows_messages: bool,
-    /// The panel that covers all others.
-    pub maximized: Option<PanelId>,
-    /// The member whose decisions are listed, or `None` for all.
-    pub decisions_member: Option<usize>,
-    pub(crate) suggested_picture: PhonePicture,
-    pub(crate) chosen_picture: Option<PhonePicture>,
-    /// Whether a phone shows the output and a picture in place of the open Go editor.
-    pub(crate) shows_result: bool,
+    /// Whether a small window shows the console in place of the open Go editor.
+    pub shows_result: bool,
+    /// `None` until the user has moved the sheet that is open.
+    pub is_sheet_raised: Option<bool>,
+    pub typing: Option<Typing>,
 }
 
 impl Layout {
-    /// Returns the picture that a phone shows.
-    pub fn picture(self) -> PhonePicture {
-        self.chosen_picture.unwrap_or(self.suggested_picture)
-    }
-
     #[must_use]
     pub fn reduce(mut self, command: &LayoutCommand) -> Self {
         match *command {
             LayoutCommand::ShowView(ref view) => {
-                let tab = InspectorTab::from_view(view);
-                self.maximized = PanelId::from_view(view);
-                self.tab = tab.or(self.tab);
-                if matches!(self.maximized, Some(PanelId::Cluster | PanelId::Log)) {
-                    (self.side, self.shows_messages) = (None, true);
-                }
+                let found = VIEWS.iter().find(|(name, ..)| name == view);
+                self.alone = found.map(|(_, alone, _)| *alone);
+                self.tab = found.map_or(self.tab, |(.., tab)| *tab);
             }
-            LayoutCommand::ToggleMaximized(panel) => {
-                self.maximized = (self.maximized != Some(panel)).then_some(panel);
-            }
-            LayoutCommand::Unmaximize => self.maximized = None,
+            LayoutCommand::ShowAll => self.alone = None,
             LayoutCommand::SelectTab(tab) => {
-                self.tab = Some(tab);
-                self.maximized.take_if(|panel| *panel != PanelId::Details);
-            }
-            LayoutCommand::CloseDetails => {
-                self.tab = None;
-                self.maximized.take_if(|panel| *panel == PanelId::Details);
-            }
-            LayoutCommand::ShowSide(side) => {
-                self.side = Some(side);
-                self.maximized.take_if(|panel| *panel != PanelId::Cluster);
-                if side != SidePanel::Closed {
-                    (self.tab, self.chosen_picture) = (None, Some(PhonePicture::Cluster));
-                }
+                self.tab = tab;
+                self.alone
+                    .take_if(|alone| matches!(alone, Alone::Console | Alone::Editor));
             }
             LayoutCommand::ShowMessages(is_shown) => self.shows_messages = is_shown,
-            LayoutCommand::ShowDecisions(member) => {
-                self.decisions_member = member;
-                return self.reduce(&LayoutCommand::SelectTab(InspectorTab::Decisions));
-            }
+            LayoutCommand::RaiseSheet(is_raised) => self.is_sheet_raised = Some(is_raised),
+            LayoutCommand::ReportTyping(typing) => self.typing = typing,
         }
         self
     }

@@ -8,15 +8,14 @@
 mod command;
 mod edges;
 mod explanation;
+pub mod frame;
 mod layout;
-mod selection;
 mod state;
 mod targets;
 
 pub use command::UiCommand;
 pub use edges::EdgePositions;
 pub use explanation::{ExplanationPath, WhatIf};
-pub use layout::{Layout, LayoutCommand, PhonePicture, SidePanel};
-pub use selection::Selection;
+pub use layout::{Alone, Layout, LayoutCommand, PictureTab, Typing};
 pub use state::UiState;
-pub use targets::{InspectorTab, Mode, PanelId, Splitter};
+pub use targets::{Mode, Splitter};

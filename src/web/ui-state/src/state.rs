@@ -5,15 +5,14 @@ use playground_logic::Subject;
 use crate::{
     edges::EdgePositions,
     explanation::ExplanationPath,
-    layout::{Layout, LayoutCommand, PhonePicture, SidePanel},
-    selection::Selection,
-    targets::{InspectorTab, Mode, Splitter},
+    layout::{Layout, LayoutCommand, PictureTab},
+    targets::{Mode, Splitter},
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct UiState {
     mode: Mode,
-    selection: Selection,
+    selection: Option<Subject>,
     layout: Layout,
     edges: EdgePositions,
     explanation: Option<ExplanationPath>,
@@ -28,8 +27,8 @@ impl UiState {
         self.mode
     }
 
-    pub fn selection(&self) -> &Selection {
-        &self.selection
+    pub fn selection(&self) -> Option<&Subject> {
+        self.selection.as_ref()
     }
 
     pub fn layout(&self) -> Layout {
@@ -48,55 +47,22 @@ impl UiState {
         self.shows_protocol
     }
 
-    /// Returns the subject whose details the playground shows. A command or a log entry has none.
-    pub fn details(&self) -> Option<&Subject> {
-        self.selection
-            .current()
-            .filter(|subject| !subject.is_request())
-    }
-
-    /// Whether the user has asked for what stands beside the cluster, so that a phone shows it too.
-    fn has_chosen_side(&self) -> bool {
-        let is_chosen = self
-            .layout
-            .side
-            .is_some_and(|side| side != SidePanel::Closed);
-        self.layout.tab.is_none() && (is_chosen || self.details().is_some())
-    }
-
-    /// Returns the playground's `data-layout`: space-separated keywords, by which its style sheets
-    /// place the panels.
-    pub fn playground_layout_name(&self, is_editor_open: bool) -> String {
-        let keywords = [
-            Some("playground"),
-            Some(self.layout.picture().as_str()),
-            is_editor_open.then_some("editor"),
-            (is_editor_open && self.layout.shows_result).then_some("result"),
-            self.layout.tab.map(|_| "tab"),
-            (self.layout.tab == Some(InspectorTab::Timeline)).then_some("timeline"),
-            self.has_chosen_side().then_some("details"),
-            self.explanation().map(|_| "why"),
-        ];
-        keywords.into_iter().flatten().collect::<Vec<_>>().join(" ")
-    }
-
     pub fn set_mode(&mut self, mode: Mode) {
         self.mode = mode;
     }
 
     /// Drops the choices that mean nothing in another session.
     pub fn leave_session(&mut self) {
-        self.selection = Selection::default();
-        (
-            self.layout.chosen_picture,
-            self.layout.tab,
-            self.layout.maximized,
-        ) = (None, None, None);
+        self.selection = None;
+        (self.layout.tab, self.layout.alone) = (PictureTab::Store, None);
         self.explanation = None;
     }
 
     pub fn explain(&mut self, path: Option<ExplanationPath>) {
         let is_edit = path.as_ref().is_some_and(ExplanationPath::is_edit);
+        if path.is_some() != self.explanation.is_some() {
+            self.layout.is_sheet_raised = None;
+        }
         let earlier = std::mem::replace(&mut self.explanation, path);
         if !earlier.as_ref().is_some_and(ExplanationPath::is_edit) {
             self.before_edit = earlier;
@@ -116,31 +82,19 @@ impl UiState {
         self.shows_protocol = !self.shows_protocol;
     }
 
-    /// Selecting something closes the explanation, which would hide it.
+    /// Selecting something puts away what would hide it in a small window.
     pub fn select(&mut self, subject: Option<Subject>) {
-        self.explanation.take_if(|_| subject.is_some());
-        self.selection.select(subject);
-    }
-
-    pub fn move_in_selection_history(&mut self, steps: isize) {
-        self.selection.go(steps);
-    }
-
-    pub fn select_member(&mut self, member: Option<usize>) {
-        self.selection.member = member;
+        if subject.is_some() {
+            self.explain(None);
+            self.layout.shows_result = true;
+        } else if self.selection.is_some() {
+            self.layout.is_sheet_raised = None;
+        }
+        self.selection = subject;
     }
 
     pub fn show_program_result(&mut self, is_shown: bool) {
         self.layout.shows_result = is_shown;
-    }
-
-    pub fn suggest_picture(&mut self, picture: PhonePicture) {
-        self.layout.suggested_picture = picture;
-    }
-
-    pub fn choose_picture(&mut self, picture: Option<PhonePicture>) {
-        self.layout.tab.take_if(|_| picture.is_some());
-        self.layout.chosen_picture = picture;
     }
 
     pub fn move_edge(&mut self, splitter: Splitter, size: Option<u32>) {
@@ -151,18 +105,11 @@ impl UiState {
         self.edges = edges;
     }
 
-    /// What the user asks for must not stay hidden behind an explanation or a selection.
+    /// A tab that the user asks for must not stay hidden behind an explanation.
     pub fn change_layout(&mut self, command: &LayoutCommand) {
         self.layout = self.layout.reduce(command);
-        match command {
-            LayoutCommand::ShowSide(SidePanel::Logs | SidePanel::Heap) => {
-                if self.details().is_some() {
-                    self.selection.select(None);
-                }
-                self.explanation = None;
-            }
-            LayoutCommand::SelectTab(_) => self.explanation = None,
-            _ => {}
+        if matches!(command, LayoutCommand::SelectTab(_)) {
+            self.explain(None);
         }
     }
 }

@@ -1,8 +1,6 @@
-//! The web app's panels for keys, revisions, leases, watchers and storage.
+//! The web app's panels for keys, leases and storage, and the inspector.
 
 pub mod i18n;
 pub mod leases;
-pub mod revisions;
 pub mod storage;
 pub mod store;
-pub mod watchers;

@@ -1,5 +1,4 @@
-//! Detects the on-screen keyboard, so that `style/keyboard.css` can give the rest of the screen
-//! to the terminal or the Go editor.
+//! Detects the on-screen keyboard, so that the terminal or the Go editor can have the rest of the screen.
 //!
 //! A media query is not enough, because iOS shrinks only the visual viewport. `:focus-within` is not
 //! enough either: it changes in the middle of a tap, which would move the button being tapped.
@@ -12,7 +11,12 @@ use web_sys::{EventTarget, HtmlElement, js_sys::Reflect};
 use yew::prelude::*;
 
 use crate::i18n::TerminalStrings as _;
-use ui_base::{i18n::Strings, platform::browser};
+use ui_base::{
+    command::{LayoutCommand, Typing},
+    i18n::Strings,
+    platform::browser,
+};
+use ui_host::host::Host;
 
 /// A viewport that has shrunk to this fraction of its height has a keyboard below it.
 const SHRUNK_FRACTION: f64 = 0.75;
@@ -23,37 +27,51 @@ pub(crate) fn is_touch_screen() -> bool {
     browser::matches_media("(pointer: coarse)")
 }
 
-/// Keeps the root element's `data-typing` at `terminal`, `editor` or empty.
+/// Reports what the keyboard types into, for as long as the component is mounted.
 #[hook]
-pub(crate) fn use_keyboard_tracking() {
-    use_effect_with((), |()| {
-        let listeners = listen();
+pub(crate) fn use_keyboard_tracking(host: &Host) {
+    let host = host.clone();
+    use_effect_with((), move |()| {
+        let listeners = listen(&host);
         move || {
             if listeners.is_some() {
-                browser::set_root_attribute("data-typing", "");
+                report(&host, None);
             }
         }
     });
 }
 
-fn listen() -> Option<[EventListener; 5]> {
+/// The playground's frame reads the layout, and `style/keyboard.css` the root element's `data-typing`.
+fn report(host: &Host, typing: Option<Typing>) {
+    let panel = match typing {
+        Some(Typing::Code) => "editor",
+        Some(Typing::Command) => "terminal",
+        None => "",
+    };
+    browser::set_root_attribute("data-typing", panel);
+    host.dispatch(LayoutCommand::ReportTyping(typing));
+}
+
+fn listen(host: &Host) -> Option<[EventListener; 5]> {
     let window = browser::window().filter(|_| is_touch_screen() && !browser::is_in_iframe())?;
     let viewport: EventTarget = Reflect::get(&window, &"visualViewport".into())
         .ok()?
         .dyn_into()
         .ok()?;
     let full_size = Rc::new(Cell::default());
-    update(&viewport, &full_size);
+    update(host, &viewport, &full_size);
     let on = |target: &EventTarget, name: &'static str| {
-        let (viewport, full_size) = (viewport.clone(), full_size.clone());
-        EventListener::new(target, name, move |_| _ = update(&viewport, &full_size))
+        let (host, viewport, full_size) = (host.clone(), viewport.clone(), full_size.clone());
+        EventListener::new(target, name, move |_| {
+            _ = update(&host, &viewport, &full_size)
+        })
     };
     // An editor that is still loading gets the focus after the tap.
     let on_editor_focus = {
-        let (viewport, full_size) = (viewport.clone(), full_size.clone());
+        let (host, viewport, full_size) = (host.clone(), viewport.clone(), full_size.clone());
         EventListener::new(&window, "focusin", move |_| {
             if browser::element_exists(".code-editor:focus") {
-                update(&viewport, &full_size);
+                update(&host, &viewport, &full_size);
             }
         })
     };
@@ -67,7 +85,7 @@ fn listen() -> Option<[EventListener; 5]> {
 }
 
 /// `full_size` holds the page's width, and the greatest height that was seen at that width.
-fn update(viewport: &JsValue, full_size: &Cell<(i32, f64)>) -> Option<()> {
+fn update(host: &Host, viewport: &JsValue, full_size: &Cell<(i32, f64)>) -> Option<()> {
     let number = |name: &str| Reflect::get(viewport, &name.into()).ok()?.as_f64();
     let root: HtmlElement = browser::document()?.document_element()?.unchecked_into();
     let (width, height) = (root.client_width(), number("height")? * number("scale")?);
@@ -75,16 +93,16 @@ fn update(viewport: &JsValue, full_size: &Cell<(i32, f64)>) -> Option<()> {
         full_size.set((width, height));
     }
     let is_open = height < LOW_HEIGHT_PX.max(full_size.get().1 * SHRUNK_FRACTION);
-    let panel = if is_open && browser::element_exists(".gopher .code-editor:focus") {
-        "editor"
+    let typing = if is_open && browser::element_exists(".gopher .code-editor:focus") {
+        Some(Typing::Code)
     } else if is_open
         && browser::element_exists(".terminal :is(textarea, input, .code-editor):focus")
     {
-        "terminal"
+        Some(Typing::Command)
     } else {
-        ""
+        None
     };
-    browser::set_root_attribute("data-typing", panel);
+    report(host, typing);
     for (property, name) in [
         ("--visible-top", "offsetTop"),
         ("--visible-height", "height"),

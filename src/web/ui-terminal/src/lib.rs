@@ -1,4 +1,4 @@
-//! The web app's terminal, Go editor, explanations and list of requests.
+//! The web app's terminal, Go editor, and explanations.
 
 pub mod explanations;
 pub mod i18n;

@@ -1,11 +1,7 @@
 //! Tests that each entry records its input and its requests, and that nothing is guessed from a
 //! command's text.
 
-use session::{
-    Seek,
-    play::position_before_entry,
-    view::{RequestKey, TraceTarget},
-};
+use session::{Seek, play::position_before_entry, view::RequestKey};
 
 use super::*;
 
@@ -61,11 +57,7 @@ fn a_command_has_the_requests_that_it_has_sent_so_far() {
     let mut session = session_after(&["get x", "put a 1 >/dev/null; sleep 0.3; get a"]);
     let id = id_of(&session, "put a 1");
     let requests = requests_of(&session, id);
-    let shown = session.requests(&TraceTarget::Nothing).calls;
-    assert_eq!(
-        requests,
-        shown.iter().map(|call| call.key).collect::<Vec<_>>()
-    );
+    assert_eq!(requests, session.latest_requests());
     assert_eq!(requests.len(), 2);
 
     let during_sleep = session.now().since(Micros::from_ms(400));

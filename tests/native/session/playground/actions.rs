@@ -108,8 +108,8 @@ fn key_actions_do_what_they_say_for_any_key_and_value() {
             session,
             key,
             old,
-            new,
             lease,
+            ..
         },
     ) in cases().enumerate()
     {
@@ -129,18 +129,11 @@ fn key_actions_do_what_they_say_for_any_key_and_value() {
             let printed = perform_somehow(&mut copy, &action, index % 5 == 0);
             let mut revisions = 0;
             match &action.kind {
-                ActionKind::Change | ActionKind::WriteIfUnchanged => revisions = 1,
+                ActionKind::Change => revisions = 1,
                 ActionKind::Restore { .. } => {
                     (_, revisions) = (expected.insert(key.clone(), (old.clone(), lease.0)), 1);
                 }
                 ActionKind::Delete => (_, revisions) = (expected.remove(&key), 1),
-                ActionKind::Attach(letter) => {
-                    let id = lease_ids(&copy)
-                        .into_iter()
-                        .find(|id| copy.lease_letter(*id) == *letter)
-                        .expect("the lease exists");
-                    (_, revisions) = (expected.insert(key.clone(), (new.clone(), id.0)), 1);
-                }
                 ActionKind::ReadAt(4) | ActionKind::WatchFrom(4) => {
                     assert!(
                         printed.contains(&*String::from_utf8_lossy(&old))
@@ -177,11 +170,11 @@ fn key_actions_do_what_they_say_for_any_key_and_value() {
                 .or_insert(0) += 1;
         }
     }
-    assert_eq!(checked.len(), 8, "{checked:?}");
+    assert_eq!(checked.len(), 6, "{checked:?}");
 }
 
 #[test]
-fn restore_and_write_if_unchanged_never_overwrite_a_newer_write() {
+fn restore_never_overwrites_a_newer_write() {
     for Case {
         mut session,
         key,
@@ -197,20 +190,13 @@ fn restore_and_write_if_unchanged_never_overwrite_a_newer_write() {
             },
             &ActionKind::Restore { loses_lease: false },
         );
-        let rewrite = find_action(
-            &session,
-            &Subject::latest(key.clone()),
-            &ActionKind::WriteIfUnchanged,
-        );
         write(&mut session, &key, b"newer", lease);
-        for action in [restore, rewrite] {
-            let printed = perform(&mut session, &action);
-            assert!(
-                printed.starts_with("FAILURE") && printed.ends_with("newer\n"),
-                "{action:?}: {printed}"
-            );
-            assert_eq!(session.cluster().revision, 6);
-        }
+        let printed = perform(&mut session, &restore);
+        assert!(
+            printed.starts_with("FAILURE") && printed.ends_with("newer\n"),
+            "{restore:?}: {printed}"
+        );
+        assert_eq!(session.cluster().revision, 6);
     }
 }
 
@@ -248,25 +234,17 @@ fn text_typed_at_the_caret_goes_to_the_end_of_the_value() {
         ..
     } in cases().filter(|case| !case.key.contains(&0) && !case.new.contains(&0))
     {
-        for (kind, typed) in [
-            (ActionKind::Change, "Y"),
-            (ActionKind::WriteIfUnchanged, "YZ"),
-        ] {
-            let Ok(Step::Type(mut command)) =
-                find_action(&session, &Subject::latest(key.clone()), &kind).step
-            else {
-                panic!("{key:?} cannot be changed");
-            };
-            command
-                .text
-                .insert_str(command.caret, &typed[typed.len() - 1..]);
-            enter(&mut session, &command.text);
-            assert_eq!(
-                contents(&session)[&key],
-                ([&new[..], typed.as_bytes()].concat().into(), lease.0),
-                "{command:?}"
-            );
-        }
+        let change = find_action(&session, &Subject::latest(key.clone()), &ActionKind::Change);
+        let Ok(Step::Type(mut command)) = change.step else {
+            panic!("{key:?} cannot be changed");
+        };
+        command.text.insert(command.caret, 'Y');
+        enter(&mut session, &command.text);
+        assert_eq!(
+            contents(&session)[&key],
+            ([&new[..], b"Y"].concat().into(), lease.0),
+            "{command:?}"
+        );
     }
 }
 
@@ -369,9 +347,9 @@ fn prefix_and_revision_actions_cover_exactly_their_keys() {
 }
 
 #[test]
-fn lease_actions_grant_attach_renew_and_stop() {
+fn lease_actions_renew_and_stop() {
     for prefers_go in [false, true] {
-        let (mut session, key) = (ready_session(), Subject::latest("k".into()));
+        let mut session = ready_session();
         let act = |session: &mut Session, subject: &Subject, kind| {
             perform_somehow(session, &find_action(session, subject, &kind), prefers_go)
         };
@@ -382,9 +360,8 @@ fn lease_actions_grant_attach_renew_and_stop() {
                 .since(session.now())
                 .as_secs()
         };
-        stdout_of(&mut session, "put k v");
-        act(&mut session, &key, ActionKind::Grant(60));
-        act(&mut session, &key, ActionKind::Attach("A".to_owned()));
+        let id = grant(&mut session, 60);
+        stdout_of(&mut session, &format!("put k v --lease={id}"));
         let lease = Subject::Lease(lease_ids(&session)[0]);
         advance(&mut session, Micros::from_secs(30));
         act(&mut session, &lease, ActionKind::Renew);

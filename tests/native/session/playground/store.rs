@@ -2,9 +2,11 @@
 
 use super::*;
 use crate::ui_panels::english_strings;
-use crate::ui_panels::store::{playground_layout, render_playground_store, render_store_diagram};
+use crate::ui_panels::store::{
+    ROWS_HEIGHT, playground_layout, render_playground_store, render_store_diagram,
+};
 use session::{model::Renewal, view::EventDelivery};
-use ui_store::store::{heap::Pile, layout::needed_rows_height, state::DiagramState};
+use ui_store::store::{heap::Pile, state::DiagramState};
 
 /// Returns a session with seven keys under three prefixes, three leases and a watch.
 fn small_service() -> Session {
@@ -31,14 +33,11 @@ fn deliveries(view: &StoreModel) -> Vec<EventDelivery> {
 
 #[test]
 fn a_small_service_fits_without_scrolling() {
-    // A 340 px panel leaves this much after its axis and caption.
-    let (view, available) = (model(&small_service(), 20), 246.0);
-    let needed = needed_rows_height(&view, 880.0);
+    let view = model(&small_service(), 20);
     assert_eq!((view.rows.len(), view.activity.watches.len()), (7, 1));
-    assert!(needed <= available, "{needed}");
-    let layout = playground_layout(&view, needed);
-    assert!(layout.size.h <= needed, "{layout:?}");
-    assert_eq!(layout.count_hidden_rows(0.0, needed), (0, 0));
+    let layout = playground_layout(&view, ROWS_HEIGHT);
+    assert!(layout.size.h <= ROWS_HEIGHT, "{layout:?}");
+    assert_eq!(layout.count_hidden_rows(0.0, ROWS_HEIGHT), (0, 0));
 }
 
 #[test]

@@ -4,7 +4,7 @@
 use crate::{
     Session,
     model::ModelQuery,
-    view::{EntryAction, KeyVersion, LineKind, LogEntry, RequestDetail, TraceTarget},
+    view::{EntryAction, KeyVersion, LineKind, LogEntry, RequestDetail},
 };
 use lesson::{Step, Target};
 
@@ -53,7 +53,7 @@ impl Session {
 
     /// Returns the request that the request diagram shows: the last request of the last command.
     pub fn last_request(&self) -> Option<RequestDetail> {
-        self.requests(&TraceTarget::Nothing).calls.pop()
+        self.request_detail(self.latest_requests().pop()?)
     }
 }
 

@@ -6,15 +6,6 @@ pub use forms::{FieldRow, FormResult, RequestForms, Segment, SegmentedForms, Unr
 use super::WriteOutcome;
 use units::Index;
 
-/// The requests that one command sent, in order.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Requests {
-    /// The command line as it was typed. Empty if the requests did not come from a known command.
-    pub command: String,
-    /// The command's first 20 requests.
-    pub calls: Vec<RequestDetail>,
-}
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestDetail {
     /// The key that identifies this request when its explanation is requested.

@@ -27,4 +27,4 @@ pub use page::{Page, section_title};
 pub use panel::{Caption, Panel};
 pub use progress::{GoalState, goal_mark, progress_bar};
 pub use shown::Shown;
-pub use tabs::{Segmented, Tabs};
+pub use tabs::{Segmented, Tabs, select_tab_by_key};

@@ -28,13 +28,14 @@ pub fn Tabs(props: &OptionsProps) -> Html {
         }
     };
     html! {
-        <div class="tabs tabs--panel" role="tablist" aria-label={&props.label} onkeydown={|event| _ = select_by_key(&event)}>
+        <div class="tabs tabs--panel" role="tablist" aria-label={&props.label} onkeydown={|event| _ = select_tab_by_key(&event)}>
             { for props.options.iter().enumerate().map(tab) }
         </div>
     }
 }
 
-fn select_by_key(event: &KeyboardEvent) -> Option<()> {
+/// Handles a key in a list of tabs. Returns `None` if the key has no effect.
+pub fn select_tab_by_key(event: &KeyboardEvent) -> Option<()> {
     let tab =
         focus::target_element(event.target()).filter(|_| !event.alt_key() && !event.meta_key())?;
     let list = tab.parent_element()?;

@@ -38,14 +38,16 @@ pub fn use_size(node: &NodeRef, default_size: Size) -> Size {
 #[hook]
 pub fn use_picture_size(node: &NodeRef, default_size: Size) -> (Size, f64) {
     let size = use_size(node, default_size);
-    let scale = *use_memo(size, |_| presentation_scale().unwrap_or(1.0));
+    let scale = *use_memo(size, |_| {
+        let is_scaled = browser::is_presenting();
+        is_scaled.then(root_font_scale).flatten().unwrap_or(1.0)
+    });
     (Size::new(size.w / scale, size.h / scale), scale)
 }
 
-fn presentation_scale() -> Option<f64> {
-    let root = browser::document()
-        .filter(|_| browser::is_presenting())?
-        .document_element()?;
+/// Returns the root font's size as a multiple of 16 px.
+pub fn root_font_scale() -> Option<f64> {
+    let root = browser::document()?.document_element()?;
     let size = browser::window()?
         .get_computed_style(&root)
         .ok()??

@@ -10,16 +10,10 @@ texts! {
     /// The cluster panel's name.
     cluster: &'static str = "Cluster", "集群";
 
-    /// The name of the panel with the tabs, and of its menu.
-    details: &'static str = "Details", "详情";
-
-    details_tabs: &'static str = "Kinds of details", "详情标签页";
-
-    /// The title of the Revisions tab.
-    revisions: &'static str = "Revisions", "版本历史";
-
-    /// The title of the Leases tab.
-    leases: &'static str = "Leases", "租约";
+    /// The name of the tabs above the picture.
+    pictures: &'static str = "Pictures", "图";
+    /// The menu item that shows those tabs for a lesson's cluster.
+    look_inside: &'static str = "Look inside", "查看内部";
 
     /// The switch that shows every message and timer.
     messages: &'static str = "Messages", "消息";
@@ -27,14 +21,15 @@ texts! {
         "Show every Raft message, timer and log entry, and act on links and messages",
         "显示每条 Raft 消息、计时器和日志条目，并可操作链路和消息";
 
-    hide: fn(&str) -> String = |panel| format!("Close {panel}"), |panel| format!("关闭{panel}");
-    enlarge: fn(&str) -> String = |panel| format!("Maximize {panel}"), |panel| format!("放大{panel}");
     show_all: &'static str = "Show all panels", "恢复所有面板";
+    back_to_lesson: &'static str = "Back to the lesson", "返回课程";
+    /// The labels of a sheet's handle, in order: while it is down, while it is up.
+    sheet_handle: [&'static str; 2] = ["Enlarge", "Shrink"], ["展开", "收起"];
 
     /// The accessible names of the panel dividers, indexed by [`crate::command::Splitter`].
     dividers: [&'static str; 3] =
-        ["Console width", "Editor and console width", "Store height"],
-        ["控制台宽度", "编辑器和控制台宽度", "存储图高度"];
+        ["Console width", "Editor and console width", "Picture height"],
+        ["控制台宽度", "编辑器和控制台宽度", "上方图的高度"];
 
     /// A divider's tooltip.
     edge_help: &'static str =

@@ -57,29 +57,6 @@ texts! {
         "浏览器禁止了剪贴板访问。请选中上面的信息，手动复制。";
     report_form: &'static str = "Open the issue form", "打开 issue 表单";
 
-    /// The menu item that starts a new session with the given number of members.
-    members: fn(usize) -> String =
-        |count| match count {
-            1 => "New cluster: 1 member".to_owned(),
-            _ => format!("New cluster: {count} members"),
-        },
-        |count| format!("新集群：{count} 个成员");
-
-    reset: &'static str = "New session", "新建会话";
-
-    /// Formats the confirmation question that a "New cluster" or "New session" menu item shows
-    /// after the first click. Takes the number of members, if one was chosen.
-    confirm_new_session: fn(Option<usize>) -> String =
-        |count| match count {
-            None => "Leave this session and start a new one?".to_owned(),
-            Some(1) => "Start a new session with 1 member?".to_owned(),
-            Some(count) => format!("Start a new session with {count} members?"),
-        },
-        |count| match count {
-            None => "离开当前会话并新建会话？".to_owned(),
-            Some(count) => format!("新建 {count} 个成员的会话？"),
-        };
-
     /// The button that closes a dialog.
     close: &'static str = "Close", "关闭";
 
@@ -103,14 +80,14 @@ pub const SHORTCUT_HELP: &[(&str, &str, &str)] = &[
     ("[ ]", "Slow down or speed up", "减速、加速"),
     (
         "Esc",
-        "Close a dialog, return to the present, or stop following an item",
-        "关闭对话框、回到现在或停止追踪",
+        "Close a dialog, return to the present, or clear the selection",
+        "关闭对话框、回到现在或取消选择",
     ),
     ("`", "Focus the command line", "聚焦命令行"),
     (
         "1…8",
-        "Open a tab of the details, or the Go editor",
-        "打开详情标签页或 Go 编辑器",
+        "Select a tab above the picture (8: open the Go editor)",
+        "选择图上方的标签页（8 为打开 Go 编辑器）",
     ),
     ("S", "Open the lessons", "打开课程"),
     (

@@ -59,36 +59,6 @@ texts! {
         |asked, index, term| format!("dropped: {} (entry {index}, term {term})", short_command_label(asked)),
         |asked, index, term| format!("已丢弃：{}，任期 {term} 的条目 {index}", short_command_label(asked));
 
-    /// The notice above the data of a member that is down. Takes its name, its last revision and
-    /// the cluster's revision.
-    down: fn(&str, u64, u64) -> String =
-        |member, own, newest| {
-            if own < newest {
-                format!("{member} is down. Its data ends at r{own}; the cluster is at r{newest}.")
-            } else {
-                format!("{member} is down. Showing its data on disk, up to r{own}.")
-            }
-        },
-        |member, own, newest| {
-            if own < newest {
-                format!("{member} 已停止，数据停在 r{own}；集群已到 r{newest}。")
-            } else {
-                format!("{member} 已停止。这是它磁盘上的数据，到 r{own} 为止。")
-            }
-        };
-
-    /// The notice above the data of a member that is running but lagging. Takes its name, its
-    /// revision and the cluster's revision.
-    behind: fn(&str, u64, u64) -> String =
-        |member, own, newest| {
-            format!("{member} is behind: it is at r{own}, but the cluster is at r{newest}.")
-        },
-        |member, own, newest| format!("{member} 落后：它在 r{own}，集群已到 r{newest}。");
-
-    /// Button that shows another member's data.
-    show_member: fn(&str) -> String =
-        |member| format!("Show {member}"),
-        |member| format!("查看 {member}");
 }
 
 struct OutcomeSummary<'a>(&'a WriteStatus);

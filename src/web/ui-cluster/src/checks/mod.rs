@@ -1,7 +1,7 @@
-//! The Checks tab: invariants and whether they hold, the linearizability of client operations,
-//! switches that turn off Raft safety rules, cluster settings, and the search for counterexamples.
+//! The Rules tab: switches that turn off Raft safety rules, the invariants and whether they hold, the
+//! linearizability of client operations, and the search for counterexamples. Also the dialog for a new cluster.
 //!
-//! While a rule is off, a banner above the playground says so. The checker and the search
+//! While a rule is off, a notice above the console says so. The checker and the search
 //! run in a web worker ([`ui_base::platform::work`]).
 
 mod checker;
@@ -24,21 +24,25 @@ use session::PaneData;
 pub use settings::SETTINGS;
 use settings::render_settings_form;
 use ui_base::{
-    command::{InspectorTab, LayoutCommand},
+    command::{LayoutCommand, PictureTab},
     components::{Button, Dialog, Size},
     i18n::Strings,
     platform::{announce::Announcement, browser},
 };
-use ui_host::{PanelProps, host::Host, use_panel_updates};
+use ui_host::{
+    PanelProps,
+    host::{Host, use_host_value},
+    use_panel_updates,
+};
 
 /// The element ID of the cluster settings dialog, which buttons use as their `popovertarget`.
-pub const SETTINGS_DIALOG_ID: &str = "rules";
+pub const SETTINGS_DIALOG_ID: &str = "new-cluster";
 
-/// Returns a click handler that opens the Checks tab and brings its rule switches into view.
-pub fn rule_switches_handler(host: &Host) -> Callback<MouseEvent> {
+/// Returns a click handler that opens the Rules tab and brings its rule switches into view.
+fn rule_switches_handler(host: &Host) -> Callback<MouseEvent> {
     let host = host.clone();
     Callback::from(move |_| {
-        host.dispatch(LayoutCommand::SelectTab(InspectorTab::Checks));
+        host.dispatch(LayoutCommand::SelectTab(PictureTab::Rules));
         browser::reveal_when_rendered("#checks-rules .switch".to_owned());
     })
 }
@@ -68,21 +72,22 @@ fn render_disabled_rules_banner(
     }
 }
 
-/// Renders the banner about disabled Raft rules, and the cluster settings dialog.
 #[component]
-pub fn Rules(pane: &PanelProps) -> Html {
+pub fn RulesNotice(pane: &PanelProps) -> Html {
     let pane = use_panel_updates(pane, PaneData::Log);
-    let (host, strings) = (&pane.host, pane.words);
-    let disabled_rules = host.cluster().rules_off.clone();
-    let result = use_state_eq(CheckResult::default);
+    let (host, result) = (&pane.host, use_state_eq(CheckResult::default));
     let _checker = use_checker(host, &result);
-    let chosen = use_state_eq(Vec::new);
+    render_disabled_rules_banner(host, pane.words, &host.cluster().rules_off, &result)
+}
+
+#[component]
+pub fn NewClusterDialog(pane: &PanelProps) -> Html {
+    let (host, words, chosen) = (&pane.host, pane.words, use_state_eq(Vec::new));
+    // The form starts from the current cluster's settings.
+    use_host_value(host, Host::session_id);
     html! {
-        <>
-            { render_disabled_rules_banner(host, strings, &disabled_rules, &result) }
-            <Dialog id={SETTINGS_DIALOG_ID} title={strings.rules().settings} words={strings}>
-                { render_settings_form(host, strings, &chosen) }
-            </Dialog>
-        </>
+        <Dialog id={SETTINGS_DIALOG_ID} title={words.rules().settings} {words}>
+            { render_settings_form(host, words, &chosen) }
+        </Dialog>
     }
 }

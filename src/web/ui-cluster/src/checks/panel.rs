@@ -1,4 +1,4 @@
-//! The layout of the Checks tab.
+//! The layout of the Rules tab.
 
 use yew::prelude::*;
 
@@ -8,14 +8,10 @@ use super::{
 };
 use crate::i18n::ClusterStrings as _;
 use proof::checkers::Invariant;
-use ui_base::{
-    components::{Button, Size, Target},
-    drawing::pieces::IncrementalChildren,
-    i18n::Strings,
-};
+use ui_base::{drawing::pieces::IncrementalChildren, i18n::Strings};
 use ui_host::PanelProps;
 
-/// Renders the Checks tab. The caller owns `search`, so that a search continues while the tab is
+/// Renders the Rules tab. The caller owns `search`, so that a search continues while the tab is
 /// hidden.
 pub fn render_checks_panel(pane: &PanelProps, search: &Search) -> Html {
     let (host, strings) = (&pane.host, pane.words);
@@ -27,24 +23,21 @@ pub fn render_checks_panel(pane: &PanelProps, search: &Search) -> Html {
             <IncrementalChildren>
                 <section key="hold">
                     <h3>{ (strings.checks().invariants_heading)(Invariant::ALL.len()) }</h3>
-                    // While a rule is off, the banner above the app shows the result instead.
+                    // While a rule is off, the notice above the console shows the result instead.
                     if disabled_rules.is_empty() { <InvariantCheck ..pane.clone() /> }
                     { render_invariant_list(strings) }
                 </section>
-                <section key="told">
-                    <h3>{ strings.checks().client_history }</h3>
-                    <ClientOperations ..pane.clone() />
-                </section>
                 <section key="rules" id="checks-rules">
                     <h3>{ strings.rules().title[1] }</h3>
-                    <Button size={Size::Small} target={Target::Dialog(super::SETTINGS_DIALOG_ID)}>
-                        { strings.checks().settings }
-                    </Button>
                     { render_rule_switches(host, strings, &disabled_rules) }
                 </section>
                 <section key="find">
                     <h3>{ strings.rules().find }</h3>
                     { search.render(host, strings) }
+                </section>
+                <section key="told">
+                    <h3>{ strings.checks().client_history }</h3>
+                    <ClientOperations ..pane.clone() />
                 </section>
             </IncrementalChildren>
         </div>

@@ -4,12 +4,12 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::i18n::ClusterStrings as _;
-use session::{Session, script};
+use session::script;
 use ui_base::{
     components::{Button, Field, Target, Variant},
     i18n::Strings,
 };
-use ui_host::host::{Host, OpenStatus, PlaybackClock};
+use ui_host::host::Host;
 
 /// A cluster setting, as a tuple of its name in scripts, its possible values (default first), and
 /// whether real etcd exposes it. Settings that etcd doesn't expose are options of the Raft library.
@@ -17,8 +17,8 @@ type Setting = (&'static str, &'static [&'static str], bool);
 
 /// The cluster settings that the user can change.
 pub const SETTINGS: &[Setting] = &[
-    ("release", &["3.7", "3.5"], true),
     ("members", &["3", "1", "5", "7"], true),
+    ("release", &["3.7", "3.5"], true),
     ("raft", &["etcd", "paper"], false),
     ("pre-vote", &["true", "false"], true),
     ("read-only", &["safe", "lease"], false),
@@ -33,6 +33,9 @@ pub const SETTINGS: &[Setting] = &[
     ("kept", &["5000", "100", "10"], true),
     ("auto-compaction-retention", &["0", "1h", "5m", "30s"], true),
 ];
+
+/// The number of settings that are not folded.
+const COMMON_SETTINGS: usize = 2;
 
 /// Returns the current cluster's settings as name-value pairs.
 fn current_settings(host: &Host) -> Vec<(String, String)> {
@@ -113,9 +116,7 @@ fn open_new_cluster(host: &Host, chosen: &[(String, String)]) {
         .collect();
     let config = script::parse_config(&assignments.join(" "));
     let config = config.expect("the current and selectable settings are all valid");
-    host.open_foreign_session(Session::with_ready_cluster(config));
-    host.set_clock(PlaybackClock::play);
-    host.set_open_status(OpenStatus::CustomSettings);
+    host.reset_cluster(config);
 }
 
 /// Renders the cluster settings and the button that starts a new cluster with them.
@@ -130,12 +131,15 @@ pub(super) fn render_settings_form(
         open_new_cluster(&click_host, &changes);
         changes.set(Vec::new());
     });
+    let (common, others) = SETTINGS.split_at(COMMON_SETTINGS);
+    let list = |settings: &[Setting]| {
+        html! { <ul class="setting-list">{ for settings.iter().map(|known| render_setting(*known, chosen, &current, strings)) }</ul> }
+    };
     html! {
         <>
             <p>{ strings.rules().settings_intro }</p>
-            <ul class="setting-list">
-                { for SETTINGS.iter().map(|known| render_setting(*known, chosen, &current, strings)) }
-            </ul>
+            { list(common) }
+            <details><summary>{ strings.rules().more_settings }</summary>{ list(others) }</details>
             <Button variant={Variant::Primary} act="open-new"
                 target={Target::Close(super::SETTINGS_DIALOG_ID)} {onclick}>
                 { strings.rules().open_new }

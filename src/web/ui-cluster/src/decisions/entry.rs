@@ -1,4 +1,4 @@
-//! Formats one decision: its time, the member, the decision with its reason, and the location in
+//! Formats one decision: its time, the decision with its reason, and the location in
 //! etcd's source.
 
 use yew::prelude::*;
@@ -76,8 +76,8 @@ pub fn render_decision_row(
                 aria-description="">
                 <span aria-hidden="true">{ at.clone() }</span>
             </button>
-            <b>{ view.member_name(record.member) }if times > 1 { <small>{ format!(" ×{times}") }</small> }</b>
             { render_decision_with_etcd_source(record, view, strings) }
+            if times > 1 { <small>{ format!("×{times}") }</small> }
         </li>
     }
 }

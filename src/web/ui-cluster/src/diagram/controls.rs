@@ -96,10 +96,6 @@ fn perform_action(host: &Host, open: &UseStateSetter<Overlay>, action: StageActi
     let (next, commands) = match action {
         StageAction::Open(next) => (next, Vec::new()),
         StageAction::RunCommands(commands) => (Overlay::Nothing, commands),
-        StageAction::Layout(command) => {
-            host.dispatch(command);
-            (Overlay::Nothing, Vec::new())
-        }
         StageAction::OpenShell(member_index) => {
             open_shell(host, member_index);
             (Overlay::Nothing, Vec::new())

@@ -11,7 +11,7 @@ use super::{
 use crate::i18n::ClusterStrings as _;
 use raft::Role;
 use session::view::{Cluster, Member, Power};
-use ui_base::{command::LayoutCommand, i18n::Strings};
+use ui_base::i18n::Strings;
 use ui_host::faults::has_fault;
 
 /// An action that the user can perform on a member from its menu.
@@ -285,11 +285,6 @@ pub fn render_member_menu(
         fields.push((append, queues.append.to_string()));
         fields.push((apply, queues.apply.to_string()));
     }
-    let all_decisions = MenuItem {
-        action_id: "why",
-        label: context.strings.decisions().all.to_owned(),
-        ..MenuItem::default()
-    };
     let machine = MenuItem {
         action_id: "machine",
         label: context.strings.machine().open.to_owned(),
@@ -308,7 +303,6 @@ pub fn render_member_menu(
                 </p>
             }
             { decisions }
-            { render_menu_item(context, all_decisions, StageAction::Layout(LayoutCommand::ShowDecisions(Some(member_index)))) }
             <hr />
             { for MEMBER_ACTIONS.into_iter().map(action) }
             { render_menu_item(context, machine, StageAction::Open(Overlay::Machine(member_index))) }

@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use ui_base::{command::LayoutCommand, drawing::geometry::Point, i18n::Strings};
+use ui_base::{drawing::geometry::Point, i18n::Strings};
 
 /// The menu, dialog or gesture that is active over the cluster diagram. Only one can be active at a
 /// time.
@@ -71,8 +71,6 @@ pub enum StageAction {
     RunCommands(Vec<String>),
     /// Replaces the current overlay with this one.
     Open(Overlay),
-    /// Closes the open menu and changes the layout.
-    Layout(LayoutCommand),
     /// Closes the open menu and opens a shell connected to the member with this index.
     OpenShell(usize),
     /// Closes the open menu or cancels the gesture.

@@ -8,8 +8,6 @@ ui_base::texts! {
     /// Strings for the Checks tab.
     pub struct Checks;
 
-    title: &'static str = "Checks", "检查";
-
     /// The heading above the check result. Takes the number of invariants.
     invariants_heading: fn(usize) -> String =
         |count| format!("{count} invariants, checked after every event"),
@@ -82,6 +80,4 @@ ui_base::texts! {
         ["Client requests and responses appear here in the order they took effect.", "Run this:"],
         ["这里会按生效顺序列出客户端的请求和响应。", "运行："];
 
-    /// The button that opens the settings dialog for a new cluster.
-    settings: &'static str = "New cluster: PreVote and other settings…", "新集群：预投票等设置……";
 }

@@ -11,15 +11,6 @@ ui_base::texts! {
     /// The placeholder shown when the list of members' Raft decisions (such as votes) is empty.
     none: &'static str = "No recent decisions.", "最近没有决策。";
 
-    /// The label of the button that opens the full list of members' Raft decisions, such as votes.
-    all: &'static str = "All decisions", "查看全部决策";
-
-    /// The filter option that shows every member's decisions.
-    all_members: &'static str = "all members", "所有成员";
-
-    /// The accessible name of the member filter.
-    member_filter: &'static str = "Filter by member", "按成员筛选";
-
     /// Formats the label of the button that jumps to the moment of a member's Raft decision. Takes
     /// that moment's time.
     jump_to: fn(&str) -> String =

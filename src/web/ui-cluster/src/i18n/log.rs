@@ -7,7 +7,7 @@ ui_base::texts! {
     pub struct Log;
 
     /// Accessible name of the log rows.
-    title: &'static str = "Replicated log", "复制日志";
+    title: &'static str = "Raft logs", "Raft 日志";
 
     /// Names the leader whose Match and Next indexes are shown.
     seen_by: fn(&str) -> String =
@@ -19,16 +19,13 @@ ui_base::texts! {
 
     /// The short label of a new leader's first entry.
     elected: &'static str = "elected", "当选";
-    /// Takes the last index of a log that ends before the page.
-    ends_at: fn(u64) -> String = |index| format!("← ends at {index}"), |index| format!("← 止于 {index}");
-    no_writes: &'static str = "Each write is copied into every member’s log.", "每次写入都会复制到每个成员的日志里。";
-    raft_log: &'static str = "Raft log", "Raft 日志";
     numbered: fn(u64) -> String = |index| format!("entry {index}"), |index| format!("条目 {index}");
     term: fn(u64) -> String = |term| format!("term {term}"), |term| format!("任期 {term}");
     voted_for: &'static str = "voted for", "投给了";
     /// The buttons that turn the page, in order: backward, forward.
     pages: [&'static str; 2] = ["Earlier entries", "Later entries"], ["更早的条目", "更新的条目"];
     entry_states: [&'static str; 2] = ["not committed", "committed"], ["未提交", "已提交"];
+    commit_index: &'static str = "commit index", "提交索引";
     rejected: &'static str = "rejected", "被拒绝";
     /// The label of an entry that the member has discarded, or never had, because a snapshot covers
     /// it.
@@ -136,15 +133,12 @@ ui_base::texts! {
 
     /// Shown while no entry is selected.
     hint: &'static str =
-        "Select an entry to see its details and highlight it in every panel.",
-        "选择一个条目可查看详情，并在所有面板中高亮显示。";
+        "Each write is copied into every member’s log. Point at an entry for its details.",
+        "每次写入都会复制到每个成员的日志里。指向一个条目可查看详情。";
 
     /// Shown while the log is empty.
     empty_state: &'static str =
         "Every write becomes an entry in the log of each member.",
         "每次写入都会成为每个成员日志中的一个条目。";
-
-    /// The button that returns to the newest entry.
-    newest: &'static str = "Newest", "回到最新";
 
 }

@@ -15,7 +15,8 @@ ui_base::texts! {
         ["规则", "如果少了一条规则，会怎样？"];
 
     /// The title of the settings dialog.
-    settings: &'static str = "Settings", "设置";
+    settings: &'static str = "New cluster", "新建集群";
+    more_settings: &'static str = "PreVote and other settings", "预投票等设置";
 
     /// The heading of the counterexample search.
     find: &'static str = "Find a counterexample", "搜索反例";
@@ -101,10 +102,8 @@ ui_base::texts! {
 
     /// The introduction in the settings dialog.
     settings_intro: &'static str =
-        "These settings can't be changed on a running cluster. Applying them opens a new cluster \
-         in a separate session. Your current session is kept.",
-        "这些设置不能在运行中的集群上修改。应用设置后，会在单独的会话中打开一个新集群，\
-         当前会话会保留。";
+        "Your current cluster is kept. Undo returns to it.",
+        "当前集群会保留，点“撤销”即可返回。";
 
     /// A setting's label. Takes the setting's name.
     setting_label: fn(&str) -> &'static str =
@@ -126,12 +125,12 @@ ui_base::texts! {
     /// The option that uses the selected etcd version's default value.
     version_default: &'static str = "version default", "该版本的默认值";
 
-    open_new: &'static str = "Open a cluster with these settings", "用这些设置打开集群";
+    open_new: &'static str = "Start an empty cluster", "启动空集群";
 
-    /// The notice shown after opening a cluster with custom settings.
+    /// The notice shown after running a paste in a new cluster.
     custom_cluster_opened: &'static str =
-        "This is a new cluster with the settings you chose. Your own session is unchanged.",
-        "这是按所选设置新建的集群，你自己的会话不受影响。";
+        "This is a new cluster. Your own session is unchanged.",
+        "这是新建的集群，你自己的会话不受影响。";
 
     /// The button that returns to the new cluster or counterexample.
     back_to_other: &'static str = "Back to the other session", "回到另一个会话";

@@ -1,4 +1,4 @@
-//! The line below the log that describes the hovered, focused or selected entry.
+//! The line above the log that describes the hovered, focused or selected entry.
 
 use yew::prelude::*;
 

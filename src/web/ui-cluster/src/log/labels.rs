@@ -18,8 +18,8 @@ pub fn entry_label_and_tint(entry: &LogEntry, pane: &PanelProps) -> (String, &'s
     let plain = match &entry.action {
         EntryAction::Put { key, value } => {
             let (key_text, value) = (
-                elide_middle(&object, 14),
-                elide_middle(&formatting::escape_bytes(value), 8),
+                formatting::shorten_key(key, 14),
+                elide_middle(&formatting::escape_bytes(value), 12),
             );
             (
                 format!("{verb} {key_text} {value}"),
@@ -27,7 +27,7 @@ pub fn entry_label_and_tint(entry: &LogEntry, pane: &PanelProps) -> (String, &'s
             )
         }
         EntryAction::Delete { key } => (
-            format!("{verb} {}", elide_middle(&object, 14)),
+            format!("{verb} {}", formatting::shorten_key(key, 14)),
             labels::tint_class(key),
         ),
         _ => (format!("{verb} {object}"), "tint-none"),

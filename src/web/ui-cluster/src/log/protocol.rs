@@ -1,4 +1,4 @@
-//! What *Messages* adds to the log's table: each entry's state on its member, dropped entries, the
+//! What the playground adds to the log's table: each entry's state on its member, dropped entries, the
 //! leader's view of its followers, selection and keyboard control.
 
 use std::{cell::Cell, cmp::Reverse, ops::RangeInclusive, rc::Rc};

@@ -35,7 +35,7 @@ const NARROW_WIDTH: f64 = 420.0;
 const NARROW_LABEL_CHARS: usize = 9;
 const FRAME_WIDTH: f64 = 8.0;
 /// The width from which the protocol has a column for the leader's view of each follower.
-const PROGRESS_SHOWN_FROM: f64 = 560.0;
+const PROGRESS_SHOWN_FROM: f64 = 720.0;
 
 fn is_startup(entry: &LogEntry) -> bool {
     entry.term.0 <= FIRST_LEADER_TERM
@@ -61,8 +61,6 @@ pub(super) struct Table<'a> {
     pub spotlight: &'a Spotlight,
     pub size: Size,
     pub protocol: Option<&'a Protocol>,
-    /// Whether to leave out the columns with only etcd's own bookkeeping.
-    pub hides_internal: bool,
 }
 
 impl Table<'_> {
@@ -103,9 +101,9 @@ impl Table<'_> {
         self.size.h < HEADER_HEIGHT + self.logs.len() as f64 * ROW_HEIGHT
     }
 
-    /// Whether a cell shows only its entry's term. The protocol describes an entry on request.
+    /// Whether a cell shows only its entry's term. The playground has room for more.
     pub(super) fn is_compact(&self) -> bool {
-        self.logs.len() > MAX_MEMBERS_WITH_LABELS || (self.protocol.is_some() && self.is_low())
+        self.logs.len() > MAX_MEMBERS_WITH_LABELS && self.protocol.is_none()
     }
 
     /// A puzzle's elections turn on each member's current term.
@@ -117,11 +115,11 @@ impl Table<'_> {
         self.protocol.filter(|_| self.size.w >= PROGRESS_SHOWN_FROM)
     }
 
-    /// Beside the cluster, a label is shorter, so that several entries fit.
+    /// On a phone, a label is shorter, so that several entries fit.
     fn label(&self, entry: &LogEntry) -> (String, &'static str) {
         let (label, tint) = entry_label_and_tint(entry, self.pane);
         let label = match &entry.action {
-            _ if self.size.w > NARROW_WIDTH || !self.is_in_panel() => label,
+            _ if self.size.w > NARROW_WIDTH || self.protocol.is_none() => label,
             EntryAction::NewLeader => self.pane.words.log().elected.to_owned(),
             // This includes the label of a transaction's branch.
             _ if label.chars().count() <= NARROW_LABEL_CHARS => label,
@@ -139,34 +137,13 @@ impl Table<'_> {
         (label, tint)
     }
 
-    fn is_in_panel(&self) -> bool {
-        self.hides_internal || self.protocol.is_some()
-    }
-
-    fn is_hidden(&self, index: u64) -> bool {
-        let mut column = self.entries().filter(|entry| entry.index.0 == index);
-        self.hides_internal
-            && column.all(|entry| is_startup(entry) || entry.action == EntryAction::Other)
-    }
-
-    pub(super) fn shown_columns(&self, columns: &RangeInclusive<u64>) -> impl Iterator<Item = u64> {
-        columns.clone().filter(|index| !self.is_hidden(*index))
-    }
-
     fn column_width(&self, index: u64) -> f64 {
-        if self.is_hidden(index) {
-            return 0.0;
-        }
         if self.is_compact() {
-            return (self.size.w * 0.06)
-                .clamp(if self.protocol.is_some() { 34.0 } else { 22.0 }, 48.0)
-                + 4.0;
+            return (self.size.w * 0.06).clamp(22.0, 48.0) + 4.0;
         }
         let width = |entry| mono_width(self.label(entry).0.trim_end(), 13.0);
         let column = self.entries().filter(|entry| entry.index.0 == index);
-        column.map(width).fold(52.0, f64::max)
-            + if self.is_in_panel() { 12.0 } else { 22.0 }
-            + if self.is_low() { TERM_WIDTH } else { 0.0 }
+        column.map(width).fold(52.0, f64::max) + 22.0 + if self.is_low() { TERM_WIDTH } else { 0.0 }
     }
 
     fn count_columns(&self, indexes: &mut dyn Iterator<Item = u64>) -> u64 {
@@ -198,14 +175,14 @@ impl Table<'_> {
         let strings = self.pane.words.log();
         let header = |index: u64| {
             html! {
-                <th scope="col">{ index }{ self.protocol.filter(|_| !self.is_compact()).and_then(|protocol| protocol.render_revision(index)) }</th>
+                <th scope="col">{ index }{ self.protocol.and_then(|protocol| protocol.render_revision(index)) }</th>
             }
         };
         html! {
             <table role={self.protocol.map(|_| "grid")} aria-label={self.protocol.map(|_| strings.title)}>
                 <thead><tr>
                     <th scope="col">{ strings.index }</th>
-                    <>{ for self.shown_columns(columns).map(header) }</>
+                    <>{ for columns.clone().map(header) }</>
                     { self.progress().map(|protocol| protocol.render_progress_header(self.cluster)) }
                 </tr></thead>
                 <tbody>{ for self.logs.iter().map(|log| self.render_row(log, columns)) }</tbody>
@@ -241,21 +218,10 @@ impl Table<'_> {
 
     fn render_row(&self, log: &LogTail, columns: &RangeInclusive<u64>) -> Html {
         let is_down = self.cluster.members[log.member].power == Power::Down;
-        // An empty row would look like an erased log.
-        let end = log
-            .entries
-            .last()
-            .map(|entry| entry.index.0)
-            .filter(|last| self.hides_internal && last < columns.start());
-        let count = self.shown_columns(columns).count();
         html! {
             <tr>
                 <th scope="row">{ self.cluster.member_name(log.member) }<small data-down={is_down.to_string()}>{ self.describe_member(log.member) }</small></th>
-                if let Some(last) = end.filter(|_| count > 0) {
-                    <td class="log-end" colspan={count.to_string()}>{ (self.pane.words.log().ends_at)(last) }</td>
-                } else {
-                    { for self.shown_columns(columns).map(|index| self.render_cell(log, index)) }
-                }
+                { for columns.clone().map(|index| self.render_cell(log, index)) }
                 { self.progress().map(|protocol| protocol.render_progress(log.member)) }
             </tr>
         }
@@ -272,7 +238,7 @@ impl Table<'_> {
         });
         let cell = match (self.protocol, entry) {
             (_, None) if (1..=member.commit.0).contains(&index) => html! {
-                <div class="log-snapshot" title={strings.in_snapshot}>{ if self.is_compact() && self.protocol.is_some() { "…" } else { strings.in_snapshot } }</div>
+                <div class="log-snapshot" title={strings.in_snapshot}>{ strings.in_snapshot }</div>
             },
             (Some(protocol), _) => {
                 protocol.render_cell((log.member, &member.name), index, (content, &text))
@@ -285,7 +251,7 @@ impl Table<'_> {
             }
         };
         // An element must not be reused for another entry, because it may have the focus.
-        html! { <td key={index} class={tint} data-spot={entry.and_then(|entry| self.spot(entry))}>{ cell }</td> }
+        html! { <td key={index} class={tint} data-commit={(member.commit.0 == index).then_some("true")} data-spot={entry.and_then(|entry| self.spot(entry))}>{ cell }</td> }
     }
 
     /// Renders the legend, with a swatch for each color in these columns.
@@ -293,7 +259,7 @@ impl Table<'_> {
         let mut tints = Vec::new();
         for entry in self
             .entries()
-            .filter(|entry| columns.contains(&entry.index.0) && !self.is_hidden(entry.index.0))
+            .filter(|entry| columns.contains(&entry.index.0))
         {
             let (_, tint) = entry_label_and_tint(entry, self.pane);
             if !tints.contains(&tint) {
@@ -317,6 +283,7 @@ impl Table<'_> {
                 .then(|| item(&[], true, strings.numbers_are_terms)),
             Some(item(&tints, true, strings.entry_states[1])),
             Some(item(&["tint-none"], false, strings.entry_states[0])),
+            Some(html! { <span><i class="log-commit" />{ strings.commit_index }</span> }),
             has_rejected.then(|| item(&[labels::REJECTED_TINT], true, strings.rejected)),
         ];
         html! { <p class="picture-legend" aria-hidden="true">{ for items.into_iter().flatten() }</p> }

@@ -27,7 +27,7 @@ fn commit_label(diagram: &TimelineDiagram<'_>, commit: &CommitMark) -> String {
     }
     let kind_name = entry_kind_label(commit.kind, diagram.strings.log());
     match commit.revision {
-        Some(revision) => format!("{index}, {kind_name}, r{revision}"),
+        Some(revision) => format!("{index}, {kind_name}, rev {revision}"),
         None => format!("{index}, {kind_name}"),
     }
 }
@@ -88,7 +88,7 @@ pub fn render_commits_row(diagram: &TimelineDiagram<'_>) -> Html {
     let labels: Vec<String> = commits
         .iter()
         .map(|commit| match commit.revision {
-            Some(revision) => format!("r{revision}"),
+            Some(revision) => format!("rev {revision}"),
             None => String::new(),
         })
         .collect();

@@ -36,6 +36,8 @@ pub struct TimelineDiagram<'a> {
     pub lanes: &'a [Lane],
     /// The log entry, revision and lease of the selected request, which the timeline highlights.
     pub trace: &'a RequestTrace,
+    /// Returns the letter that labels a lease in the pictures.
+    pub lease_letter: &'a dyn Fn(units::LeaseId) -> String,
     pub strings: &'static Strings,
 }
 

@@ -68,7 +68,7 @@ pub fn render_leases_row(diagram: &TimelineDiagram<'_>) -> Html {
     });
     let marks = shown.map(|span| {
         let strings = diagram.strings.timeline();
-        let id = span.lease.to_string();
+        let id = (diagram.lease_letter)(span.lease);
         let name = match span.to {
             Some(to) if span.expired => (strings.lease_expired)(&id, to),
             Some(to) => (strings.lease_revoked)(&id, to),

@@ -204,6 +204,7 @@ pub fn Timeline(props: &Props) -> Html {
         width,
         lanes: &lanes,
         trace: &follow.trace,
+        lease_letter: &|id| host.read(|session| session.lease_letter(id)),
         strings,
     };
     html! {

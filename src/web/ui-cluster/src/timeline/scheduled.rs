@@ -30,16 +30,15 @@ fn expiry_mark(
     time: Micros,
     y: f64,
 ) -> ScheduledMark {
-    let id = lease.to_string();
     let granted = diagram.view.leases.iter().rfind(|span| span.lease == lease);
     let from = granted.map_or(diagram.view.at, |span| span.from);
-    let tail = id.get(id.len().saturating_sub(7)..).unwrap_or_default();
+    let name = (diagram.strings.labels.lease)(&(diagram.lease_letter)(lease));
     ScheduledMark {
         x: diagram.time_to_x(time),
         y: y + lease_row_offset(diagram, lease),
         kind: "expiry",
         path: "M-4.5 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0M-2-2l4 4M2-2l-4 4",
-        text: (diagram.strings.timeline().expires_at)(&format!("…{tail}"), &format_seconds(time)),
+        text: (diagram.strings.timeline().expires_at)(&name, &format_seconds(time)),
         prefers_label_before: true,
         lease_start_x: diagram.time_to_x(from) + 4.0,
     }

@@ -28,10 +28,10 @@ fn render_term_label(diagram: &TimelineDiagram<'_>, span: &TermSpan, y: f64) -> 
     let start = diagram.time_to_x(span.from).max(-4.0);
     let end = diagram.time_to_x(span.to.unwrap_or(diagram.view.end));
     let available_width = end - start - 16.0;
-    let term = span.term.to_string();
+    let term = (diagram.strings.log().term)(span.term.0);
     let full_label = format!("{term} · {}", span.leader);
     let fits = |label: &String| text::sans_width(label, 11.5) <= available_width;
-    let label = [full_label, term]
+    let label = [full_label, term, span.term.0.to_string()]
         .into_iter()
         .find(fits)
         .unwrap_or_default();

@@ -38,8 +38,6 @@ ui_base::texts! {
         "你的命令会保留在“自由练习”中，导览将使用新的集群。";
 
     run_go: &'static str = "Run Go code", "运行 Go 代码";
-    back_to_code: &'static str = "Back to the code", "返回代码";
-    go_note: &'static str = "run code", "运行代码";
     go_editor: &'static str = "Go editor", "Go 编辑器";
     close_editor: &'static str = "Close the Go editor", "关闭 Go 编辑器";
 

@@ -32,7 +32,7 @@ ui_base::texts! {
     untitled: &'static str = "Untitled", "未命名";
     /// Takes the numbers of members and commands.
     cluster: fn(usize, usize) -> String =
-        |members, commands| format!("{members} server{}, {commands} command{}", if members == 1 { "" } else { "s" }, if commands == 1 { "" } else { "s" }),
+        |members, commands| format!("{members} member{}, {commands} command{}", if members == 1 { "" } else { "s" }, if commands == 1 { "" } else { "s" }),
         |members, commands| format!("{members} 台服务器，{commands} 条命令");
     /// Takes the numbers of parts and minutes.
     lecture: fn(usize, u32) -> String =

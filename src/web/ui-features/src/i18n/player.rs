@@ -22,7 +22,7 @@ ui_base::texts! {
     next: &'static str = "Next: ", "下一课：";
     next_lesson: &'static str = "Next lesson", "下一课";
     back_to_script: &'static str = "Back to the script", "撤销，回到主线";
-    kept_as_branch: &'static str = "Your experiment is kept in Menu → Details → Timeline.", "你的实验保留在“菜单 → 详情 → 时间线”里。";
+    kept_as_branch: &'static str = "Your experiment is kept in Menu → Look inside → Timeline.", "你的实验保留在“菜单 → 查看内部 → 时间线”里。";
     returned: &'static str = "You are back on the script.", "已回到主线。";
     /// Takes the cause, and the number of the step that cannot work.
     off_script: fn(&Difference, usize) -> String =

@@ -122,6 +122,6 @@ ui_base::texts! {
     edits: [&'static str; 3] = ["Change", "Insert a move before", "Remove"], ["修改", "在前面插入一步", "删除"];
     /// In the order of `ClientState`.
     client_states: [&'static str; 4] = ["ready", "waiting", "paused", "finished"], ["就绪", "等待中", "已暂停", "已结束"];
-    member_rule: &'static str = "Select a server to act on it.", "点选服务器，可对它执行操作。";
+    member_rule: &'static str = "Select a member to act on it.", "点选成员，可对它执行操作。";
     link_rule: &'static str = "Select a link to cut or repair it.", "点选连线，可切断或修复它。";
 }

@@ -64,8 +64,6 @@ ui_base::texts! {
 
     stop: &'static str = "Stop", "停止";
 
-    new_session: &'static str = "New session", "新建会话";
-
     /// The button that closes the notice.
     dismiss: &'static str = "Hide", "隐藏";
 }

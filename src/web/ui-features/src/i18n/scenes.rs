@@ -91,11 +91,7 @@ ui_base::texts! {
         ["Find a bad change and undo it", "See a silent server drop out", "Let one worker in at a time"],
         ["找到改错的配置并恢复", "看失联的服务自动下线", "同一时间只让一个进程工作"];
 
-    empty_cluster: fn(usize) -> String =
-        |count| format!("Empty cluster, {count} servers"),
-        |count| format!("空集群，{count} 台");
-
-    saved_sessions: &'static str = "Saved sessions…", "保存的会话…";
+    new_cluster: &'static str = "New cluster…", "新建集群…";
 
     unknown: fn(&str) -> String =
         |name| format!("There is no scene named “{name}”. Choose one from the Scenes menu."),

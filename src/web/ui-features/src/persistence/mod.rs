@@ -21,7 +21,7 @@ use crate::share;
 use restore::RestoreMode;
 use ui_base::platform::{
     browser,
-    route::{Param, Route, Screen, history},
+    route::{Param, Route, Screen},
     storage::{
         Key,
         sessions::{self, TabRecord},
@@ -125,12 +125,4 @@ fn remove_untouched_sessions(tab: Option<&TabRecord>) {
             sessions::remove(&summary.id);
         }
     }
-}
-
-/// Reloads the page with a new session, and offers the current one.
-pub fn start_new_session(host: &Host, members: Option<usize>) {
-    save_now(host);
-    host.set_restore_status(RestoreStatus::Abandoned);
-    tab_record(Vec::new(), host.document_id()).save();
-    history::reload_with_new_session(members);
 }

@@ -86,7 +86,7 @@ async fn prepare(host: Host, screen: Screen, origin: Origin) -> Prepared {
 
 /// Opens a screen as a link within the app does. The current one stays until the new one is ready.
 pub fn open(host: &Host, screen: Screen) {
-    host.dispatch(LayoutCommand::Unmaximize);
+    host.dispatch(LayoutCommand::ShowAll);
     open_from(host, screen, Origin::Link);
 }
 

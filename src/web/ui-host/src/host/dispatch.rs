@@ -18,11 +18,14 @@ use crate::{
 };
 use session::view::Landmark;
 use ui_base::command::{
-    ExplanationPath, InspectorTab, LayoutCommand, PanelId, Splitter, UiCommand, UiState,
+    Alone, ExplanationPath, LayoutCommand, PictureTab, Splitter, UiCommand, UiState,
 };
 
 /// A handler's effects, or `None` if its command does not apply in the current state.
 pub type Outcome = Option<Vec<Effect>>;
+
+/// The digits after those of the tabs open the Go editor.
+const FIRST_EDITOR_INDEX: usize = PictureTab::ALL.len() - 1;
 
 /// The outcome of a command that leaves nothing to a component.
 const DONE: Outcome = Some(Vec::new());
@@ -57,9 +60,6 @@ impl Host {
             UiCommand::SetMode(mode) => self.change_ui(|ui| ui.set_mode(mode)),
             UiCommand::SwitchSession => self.change_ui(UiState::leave_session),
             UiCommand::Select(subject) => self.change_ui(|ui| ui.select(subject)),
-            UiCommand::SelectPrevious => self.change_ui(|ui| ui.move_in_selection_history(-1)),
-            UiCommand::SelectNext => self.change_ui(|ui| ui.move_in_selection_history(1)),
-            UiCommand::SelectMember(member) => self.change_ui(|ui| ui.select_member(member)),
             UiCommand::Explain(path) => self.explain(path),
             UiCommand::LeaveExplanation => self.leave_explanation(),
             UiCommand::ToggleProtocol => self.change_ui(UiState::toggle_protocol),
@@ -68,13 +68,12 @@ impl Host {
             UiCommand::ShowProgramResult(is_shown) => {
                 self.change_ui(|ui| ui.show_program_result(is_shown))
             }
-            UiCommand::SuggestPicture(picture) => self.change_ui(|ui| ui.suggest_picture(picture)),
-            UiCommand::ChoosePicture(picture) => self.change_ui(|ui| ui.choose_picture(picture)),
             UiCommand::MoveEdge(splitter, size) => self.move_edge(splitter, size),
             UiCommand::SetEdges(edges) => self.change_ui(|ui| ui.set_edges(edges)),
             UiCommand::Layout(command) => self.change_layout(&command),
             UiCommand::SelectTabAt(index) => self.select_tab_at(index),
             UiCommand::ShowShell(shell) => self.show_shell(shell),
+            UiCommand::SearchConsole => self.delegate(Effect::SearchConsole),
             UiCommand::FocusPrompt => self.focus_prompt(),
             UiCommand::FillPrompt(text) => self.edit_prompt(PromptEffect::Fill(text)),
             UiCommand::ProposeCommand(command) => self.edit_prompt(PromptEffect::Propose(command)),
@@ -140,8 +139,8 @@ impl Host {
     fn show_editor(&self, is_open: bool) -> Outcome {
         let has_returned = self.update_ui(|ui| {
             ui.show_program_result(false);
-            if is_open != (ui.layout().maximized == Some(PanelId::Editor)) {
-                ui.change_layout(&LayoutCommand::Unmaximize);
+            if is_open != (ui.layout().alone == Some(Alone::Editor)) {
+                ui.change_layout(&LayoutCommand::ShowAll);
             }
         });
         (self.set_editor_open(is_open) || has_returned).then(Vec::new)
@@ -165,10 +164,10 @@ impl Host {
 
     fn select_tab_at(&self, index: usize) -> Outcome {
         self.require_playground()?;
-        let tab = *InspectorTab::available(self.read(Session::has_redis)).get(index)?;
-        let effect = if tab == InspectorTab::Timeline {
+        let effect = if index >= FIRST_EDITOR_INDEX {
             PlaygroundEffect::OpenEditor
         } else {
+            let tab = PictureTab::available(false, self.read(Session::has_redis)).nth(index)?;
             self.change_layout(&LayoutCommand::SelectTab(tab));
             PlaygroundEffect::FocusTab(tab)
         };
@@ -193,8 +192,8 @@ impl Host {
     }
 
     fn reveal_console(&self) {
-        if self.ui().layout().maximized != Some(PanelId::Terminal) {
-            self.change_layout(&LayoutCommand::Unmaximize);
+        if self.ui().layout().alone != Some(Alone::Console) {
+            self.change_layout(&LayoutCommand::ShowAll);
         }
     }
 

@@ -6,7 +6,6 @@ use session::model::JobKind;
 fn english_action(kind: &ActionKind) -> String {
     match kind {
         ActionKind::Change => "Change",
-        ActionKind::WriteIfUnchanged => "Write if unchanged",
         ActionKind::Restore { loses_lease: false } => "Restore",
         ActionKind::Restore { loses_lease: true } => "Restore without its lease",
         ActionKind::Delete => "Delete",
@@ -15,8 +14,6 @@ fn english_action(kind: &ActionKind) -> String {
         ActionKind::Watch => "Watch",
         ActionKind::WatchFrom(revision) => return format!("Watch from revision {revision}"),
         ActionKind::Compact(revision) => return format!("Compact history before {revision}"),
-        ActionKind::Grant(ttl) => return format!("Grant a {ttl} s lease to attach"),
-        ActionKind::Attach(letter) => return format!("Attach to lease {letter}"),
         ActionKind::Renew => "Renew once",
         ActionKind::KeepRenewing => "Keep renewing",
         ActionKind::RenewOnAllEndpoints => "Renew with all endpoints",
@@ -39,7 +36,6 @@ fn english_action(kind: &ActionKind) -> String {
 fn chinese_action(kind: &ActionKind) -> String {
     match kind {
         ActionKind::Change => "修改",
-        ActionKind::WriteIfUnchanged => "没人改过才写入",
         ActionKind::Restore { loses_lease: false } => "恢复",
         ActionKind::Restore { loses_lease: true } => "恢复（不带租约）",
         ActionKind::Delete => "删除",
@@ -48,8 +44,6 @@ fn chinese_action(kind: &ActionKind) -> String {
         ActionKind::Watch => "监听",
         ActionKind::WatchFrom(revision) => return format!("从 revision {revision} 开始监听"),
         ActionKind::Compact(revision) => return format!("压缩 revision {revision} 之前的历史"),
-        ActionKind::Grant(ttl) => return format!("先创建 {ttl} 秒的租约"),
-        ActionKind::Attach(letter) => return format!("关联到租约 {letter}"),
         ActionKind::Renew => "续约一次",
         ActionKind::KeepRenewing => "持续续约",
         ActionKind::RenewOnAllEndpoints => "用全部 endpoint 续约",
@@ -109,7 +103,7 @@ ui_base::texts! {
     open_in_editor: &'static str = "Open in the Go editor", "在 Go 编辑器中打开";
 
     /// The plain names of `create_revision`, `mod_revision` and `version`.
-    fields: [&'static str; 3] = ["Created in", "Written in", "Write number"], ["创建于", "写入于", "第几次写入"];
+    fields: [&'static str; 3] = ["Created in", "Written in", "Times written"], ["创建于", "写入于", "写入次数"];
 
     explain_fields: &'static str = "What these fields mean", "这些字段的含义";
 
@@ -189,6 +183,11 @@ ui_base::texts! {
         |count, all| format!("on {count} of {all}"),
         |count, all| format!("{all} 台中 {count} 台有");
     raft_log: &'static str = "Raft log, newest first", "Raft 日志（最新的在前）";
+
+    /// Takes the revision of a member's store.
+    keys_at: fn(u64) -> String =
+        |revision| format!("Its keys, at revision {revision}"),
+        |revision| format!("它保存的 key（revision {revision}）");
 
     recent_events: &'static str = "Recent events", "最近的事件";
 

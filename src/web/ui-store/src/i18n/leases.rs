@@ -1,44 +1,13 @@
-//! Strings for the Leases tab.
+//! Strings for the Lease heap tab.
 
 ui_base::texts! {
     /// Strings for leases.
     pub struct Leases;
 
-    /// The tab's header. Takes the number of leases and the leader that tracks them.
-    header: fn(usize, &str) -> String =
-        |count, member| {
-            let s = if count == 1 { "" } else { "s" };
-            format!("{count} lease{s} in {member}'s expiry queue (a min-heap).")
-        },
-        |count, member| format!("{member} 的到期队列（最小堆）中有 {count} 个租约。");
-
-    /// Formats the note about expiry heap entries whose leases no longer exist. Takes the number of
-    /// such entries.
-    stale_heap_entries: fn(usize) -> String =
-        |count| match count {
-            1 => "The heap also has 1 stale entry, left by a lease that no longer exists. etcd \
-             removes stale entries only when they reach the top of the heap."
-                .to_owned(),
-            _ => format!(
-                "The heap also has {count} stale entries, left by leases that no longer exist. \
-                 etcd removes stale entries only when they reach the top of the heap."
-            ),
-        },
-        |count| format!("堆中另有 {count} 项属于已不存在的租约。这些项到达堆顶时才会被移除。");
-
-    /// The sentence after the tab's header, which says that followers store leases but don't track
-    /// their expiry.
+    /// The last note below the heap.
     followers: &'static str =
         "Followers store the same leases but don't track when they expire.",
         "Follower 保存同样的租约，但不跟踪到期时间。";
-
-    /// Formats the header shown while there is no leader. Takes the name of the member whose leases
-    /// are displayed.
-    no_leader: fn(&str) -> String =
-        |member| {
-            format!("There is no leader, so the leases on {member} can't expire.")
-        },
-        |member| format!("当前没有 Leader，{member} 上的租约不会到期。");
 
     /// Empty state: explains what a lease is.
     empty_state: &'static str =
@@ -47,10 +16,6 @@ ui_base::texts! {
 
     /// Empty state: introduces a command that grants a lease.
     run_this: &'static str = "Run this command to grant a lease:", "运行以下命令创建租约：";
-
-    /// The prompt that introduces the `lease grant` command after a lease has expired. It is shown
-    /// instead of `run_this`.
-    run_again: &'static str = "Run this command to grant another lease:", "运行以下命令再创建一个租约：";
 
     /// Describes the lease that expired last. Takes the time, the deleted keys and the revision.
     last_expired: fn(&str, &str, u64) -> String =
@@ -90,47 +55,8 @@ ui_base::texts! {
         |name| format!("{name} is down."),
         |name| format!("{name} 已宕机。");
 
-    no_keys: &'static str = "no keys", "没有 key";
-
-    /// The heading of the column with each lease's index in the heap array.
-    heap_index: &'static str = "heap index", "堆下标";
-
-    /// The heading of the lease ID column.
-    lease: &'static str = "lease", "租约";
-
-    /// The heading of the granted TTL column.
-    ttl: &'static str = "TTL", "TTL";
-
-    /// The heading of the remaining time column.
-    time_left: &'static str = "time left", "剩余";
-
-    /// The heading of the attached keys column.
-    keys: &'static str = "keys", "key";
-
     /// Formats the "+N" label for a lease's keys that are not listed.
     more_keys: fn(usize) -> String = |count| format!("+{count}"), |count| format!("+{count}");
-
-    /// The badge on a lease that a keep-alive has renewed.
-    kept_alive: &'static str = "kept alive", "续约中";
-
-    revoking: &'static str = "LeaseRevoke proposed", "已提议 LeaseRevoke";
-
-    /// The badge on a lease that has expired but that the leader has not revoked yet.
-    expired: &'static str = "expired", "已到期";
-
-    /// The placeholder shown instead of a lease's remaining time when the member doesn't know that
-    /// time.
-    unknown: &'static str = "–", "–";
-
-    more_rows: fn(usize) -> String =
-        |count| format!("Show {count} more"),
-        |count| format!("再显示 {count} 个");
-
-    /// Explains why the leader checks only the root of the heap.
-    heap_rule: &'static str =
-        "The lease that expires first is always at the top of the heap, so the leader only needs \
-         to check that one.",
-        "最先到期的租约总在堆顶，所以 Leader 只需检查堆顶。";
 
     /// Describes the next expiry. Takes the time, the lease and the leader.
     next_expiry: fn(&str, &str, &str) -> String =

@@ -1,4 +1,4 @@
-//! Strings for the Revisions tab and the revision details card.
+//! Strings for a key's revisions in the inspector.
 
 ui_base::texts! {
     /// Strings for revisions.
@@ -6,14 +6,6 @@ ui_base::texts! {
 
     /// Label of the dropdown that selects the member whose data is shown.
     data_from: &'static str = "data from", "数据来自";
-
-    /// Empty state: describes what the tab will show.
-    empty_state: &'static str =
-        "Each key gets a row that shows its values over time.",
-        "每个 key 占一行，显示它的值如何随时间变化。";
-
-    /// Empty state: introduces a command that writes a key.
-    run_this: &'static str = "Run this command to write a key:", "运行以下命令写入一个 key：";
 
     /// Appended to the accessible name of a compacted revision.
     compacted: &'static str = "compacted", "已压缩";

@@ -8,7 +8,7 @@ ui_base::texts! {
     pub struct Storage;
 
     /// The title of the Storage tab.
-    title: &'static str = "Storage", "存储";
+    title: &'static str = "Storage", "磁盘";
 
     /// Labels of the three bars: the log on disk, the applied state in memory, the database file.
     bar_labels: [&'static str; 3] =

@@ -1,20 +1,19 @@
-//! Generates the notes below the lease table, which describe the last expiry, the next one, and
+//! The notes below the lease heap, which describe the last expiry, the next one, and
 //! leader changes.
 
 use ::bytes::Bytes;
-use yew::prelude::*;
 
-use super::panel::LeasePanel;
 use crate::i18n::StoreStrings as _;
 use session::view::{Expired, LastRenewal, Leases, Power, RenewalHistory};
 use ui_base::{
     drawing::{
         formatting::{escape_bytes, format_seconds},
         geometry::text::elide_middle,
-        lookup::{abbreviate_lease_id, find_lease},
+        lookup::find_lease,
     },
     i18n::Strings,
 };
+use units::LeaseId;
 
 /// The maximum number of keys that a note lists by name.
 const MAX_LISTED_KEYS: usize = 3;
@@ -22,19 +21,20 @@ const MAX_LISTED_KEYS: usize = 3;
 const MAX_KEY_CHARS: usize = 32;
 
 /// Describes when the next lease will expire, and which keys will be deleted with it.
-fn describe_next_expiry(panel: &LeasePanel) -> Option<String> {
-    let strings = panel.words.leases();
-    let root = panel.view.next_expiry()?;
-    let lease = find_lease(&panel.view, root.lease)?;
-    let expiry = (strings.next_expiry)(
-        &format_seconds(root.expires),
-        &abbreviate_lease_id(root.lease, 8),
-        &panel.member,
-    );
+fn describe_next_expiry(
+    view: &Leases,
+    leader: &str,
+    letter: &dyn Fn(LeaseId) -> String,
+    words: &Strings,
+) -> Option<String> {
+    let strings = words.leases();
+    let root = view.next_expiry()?;
+    let lease = find_lease(view, root.lease)?;
+    let expiry = (strings.next_expiry)(&format_seconds(root.expires), &letter(root.lease), leader);
     if lease.keys.is_empty() {
         return Some(format!("{expiry} {}", strings.revoke_without_keys));
     }
-    let keys = format_key_list(&lease.keys, lease.keys_count, panel.words);
+    let keys = format_key_list(&lease.keys, lease.keys_count, words);
     Some(format!("{expiry} {}", (strings.revoke_deletes_keys)(&keys)))
 }
 
@@ -52,12 +52,10 @@ fn format_key_list(all: &[Bytes], count: usize, strings: &Strings) -> String {
     keys
 }
 
-/// Renders a note about the most recently expired lease: which keys were deleted, and when it was
+/// Describes the most recently expired lease: which keys were deleted, and when it was
 /// last renewed.
-pub fn render_last_expiry(view: &Leases, strings: &Strings) -> Html {
-    let Some(ended) = &view.ended else {
-        return Html::default();
-    };
+fn describe_last_expiry(view: &Leases, strings: &Strings) -> Option<String> {
+    let ended = view.ended.as_ref()?;
     let keys = format_key_list(&ended.keys, ended.keys.len(), strings);
     let text = (strings.leases().last_expired)(&format_seconds(ended.at), &keys, ended.revision);
     let cause = match &ended.renewals {
@@ -65,7 +63,7 @@ pub fn render_last_expiry(view: &Leases, strings: &Strings) -> Html {
         RenewalHistory::Never => strings.leases().never_renewed.to_owned(),
         RenewalHistory::Last(last) => describe_last_renewal(last, strings),
     };
-    html! { <p class="lease-ended">{ text }{ strings.voice.sentence_separator }{ cause }</p> }
+    Some([text, cause].join(strings.voice.sentence_separator))
 }
 
 /// Describes the last attempt to renew a lease: which client sent it to which member, whether it
@@ -109,22 +107,20 @@ pub fn describe_expired_leases(expired: &Expired, strings: &Strings) -> String {
     sentences.join(strings.voice.sentence_separator)
 }
 
-pub fn render_lease_notes(panel: &LeasePanel) -> Html {
-    let strings = panel.words.leases();
-    html! {
-        <div class="lease-notes">
-            { render_last_expiry(&panel.view, panel.words) }
-            if panel.view.primary {
-                if let Some(next) = describe_next_expiry(panel) {
-                    <p>{ next }</p>
-                }
-                if panel.view.heap.len() > 1 {
-                    <p>{ strings.heap_rule }</p>
-                }
-                if let Some(at) = panel.view.promoted_at {
-                    <p>{ (strings.promoted)(&panel.member, &format_seconds(at)) }</p>
-                }
-            }
-        </div>
+/// Returns the notes on the leases of `member`. `letter` returns a lease's label in the pictures.
+pub fn describe(
+    view: &Leases,
+    member: &str,
+    letter: &dyn Fn(LeaseId) -> String,
+    words: &Strings,
+) -> Vec<String> {
+    let strings = words.leases();
+    let mut notes = Vec::from_iter(describe_last_expiry(view, words));
+    if view.primary && view.count > 0 {
+        notes.extend(describe_next_expiry(view, member, letter, words));
+        let promoted = view.promoted_at;
+        notes.extend(promoted.map(|at| (strings.promoted)(member, &format_seconds(at))));
+        notes.push(strings.followers.to_owned());
     }
+    notes
 }

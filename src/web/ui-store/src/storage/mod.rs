@@ -5,18 +5,20 @@
 
 mod bucket;
 mod file;
+mod picker;
 mod tree;
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::{i18n::StoreStrings as _, revisions::picker::render_member_picker};
+use crate::i18n::StoreStrings as _;
+use picker::render_member_picker;
 use session::view::StorageQuery;
 use ui_base::{
     drawing::{geometry::Size, measure::use_size},
     platform::browser,
 };
-use ui_host::{PanelProps, follow::Subject};
+use ui_host::{PanelProps, follow::Subject, host::Session};
 
 /// The panel size to use until the panel has been measured.
 const DEFAULT_SIZE: Size = Size::new(480.0, 600.0);
@@ -40,7 +42,7 @@ fn use_deferred_render() -> bool {
     *is_ready
 }
 
-/// The inspector tab that shows the storage internals of one member.
+/// The tab that shows the storage internals of one member.
 #[component]
 pub fn Storage(pane: &PanelProps) -> Html {
     let body = use_node_ref();
@@ -49,8 +51,9 @@ pub fn Storage(pane: &PanelProps) -> Html {
     let bucket = use_state_eq(|| "key");
     // The selected row, for buckets whose rows are not revisions.
     let row = use_state_eq(|| None::<usize>);
+    let member = use_state_eq(|| None);
     let query = StorageQuery {
-        member: pane.follow.member,
+        member: member.unwrap_or_else(|| pane.host.read(Session::best_informed_member)),
         bucket: *bucket,
         at: pane.follow.change.clone(),
     };
@@ -85,7 +88,7 @@ pub fn Storage(pane: &PanelProps) -> Html {
             .position(|row| row.change.as_ref() == Some(at)),
         _ => *row,
     };
-    let on_select_member = pane.follow.select_member.reform(Some);
+    let on_select_member = Callback::from(move |index| member.set(Some(index)));
     html! {
         <div class="storage" ref={body} data-testid="storage">
             <div class="storage-head">

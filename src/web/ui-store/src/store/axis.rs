@@ -13,8 +13,9 @@ use ui_base::{
     },
     labels,
 };
-use units::Micros;
 
+const NUMBERS_Y: f64 = AXIS_HEIGHT - 15.0;
+pub(super) const AXIS_HEIGHT: f64 = 60.0;
 const TITLE_Y: f64 = 19.0;
 /// The space that labels leave on each side of the handle.
 const HANDLE_GAP: f64 = 4.0;
@@ -47,22 +48,8 @@ impl StoreDiagram<'_> {
             .collect()
     }
 
-    /// Returns whether the header has a title row. In a tab of the details it has none, because the
-    /// inspector tab serves as the title.
-    fn has_title_row(&self) -> bool {
-        self.followed.is_none()
-    }
-
-    pub(super) fn axis_height(&self) -> f64 {
-        if self.has_title_row() { 60.0 } else { 32.0 }
-    }
-
-    fn numbers_y(&self) -> f64 {
-        self.axis_height() - 15.0
-    }
-
     pub fn render_axis(&self) -> Html {
-        let (layout, y) = (self.layout, self.numbers_y());
+        let (layout, y) = (self.layout, NUMBERS_Y);
         let handle_x = self.handle_x();
         let half_number = sans_width(&self.view.window.1.to_string(), 14.0) / 2.0;
         let clearance = self.handle_width() / 2.0 + half_number + HANDLE_GAP;
@@ -126,7 +113,7 @@ impl StoreDiagram<'_> {
                 None => layout.revision_x(self.view.window.1),
             };
             let [from, to] = [layout.revision_x(self.view.window.0), end]
-                .map(|x| Point::new(x, self.axis_height() - 2.0));
+                .map(|x| Point::new(x, AXIS_HEIGHT - 2.0));
             parts.push(svg::line("store-rail", from, to));
         }
         if self.shows_now_line() {
@@ -136,9 +123,9 @@ impl StoreDiagram<'_> {
                 self.strings.now
             };
             let half = sans_width(label, 12.0) / 2.0 + 9.0;
-            let at = Point::new(layout.now_x, if self.has_title_row() { TITLE_Y } else { y });
+            let at = Point::new(layout.now_x, TITLE_Y);
             parts.extend([
-                svg::vertical_line("store-now", at.x, at.y, self.axis_height()),
+                svg::vertical_line("store-now", at.x, at.y, AXIS_HEIGHT),
                 svg::rect(
                     "store-now-tag",
                     centered_rect(at.x - half, at.x + half, at.y, 20.0),
@@ -151,28 +138,22 @@ impl StoreDiagram<'_> {
     }
 
     fn render_lease_axis(&self, scale: LeaseScale) -> Html {
-        let (layout, height) = (self.layout, self.axis_height());
+        let (layout, height) = (self.layout, AXIS_HEIGHT);
         let area = centered_rect(layout.now_x, layout.size.w, height / 2.0, height);
         let mut parts = vec![svg::rect("store-future-ground", area, 0.0)];
-        if self.has_title_row() {
-            let at = Point::new(layout.now_x + 32.0, TITLE_Y);
-            let fits = at.x + sans_width(self.strings.leases, 13.0) + 6.0 <= layout.size.w;
-            let (shown, all) = (self.view.leases.len(), self.view.lease_count);
-            let title = match (shown < all && self.presentation.is_none(), fits) {
-                (true, true) => (self.strings.some_leases)(shown, all),
-                (true, false) => format!("{shown}/{all}"),
-                (false, true) => self.strings.leases.to_owned(),
-                (false, false) => self.strings.leases_short.to_owned(),
-            };
-            parts.push(svg::text("store-lease-title", at, 13.0, title));
-        }
+        let at = Point::new(layout.now_x + 32.0, TITLE_Y);
+        let fits = at.x + sans_width(self.strings.leases, 13.0) + 6.0 <= layout.size.w;
+        let (shown, all) = (self.view.leases.len(), self.view.lease_count);
+        let title = match (shown < all && self.presentation.is_none(), fits) {
+            (true, true) => (self.strings.some_leases)(shown, all),
+            (true, false) => format!("{shown}/{all}"),
+            (false, true) => self.strings.leases.to_owned(),
+            (false, false) => self.strings.leases_short.to_owned(),
+        };
+        parts.push(svg::text("store-lease-title", at, 13.0, title));
         // Without a title row, the *now* label occupies the position of the zero tick.
-        for time in scale
-            .ticks()
-            .into_iter()
-            .filter(|time| self.has_title_row() || *time > Micros::ZERO)
-        {
-            let at = Point::new(scale.left + scale.bar_length(time), self.numbers_y());
+        for time in scale.ticks() {
+            let at = Point::new(scale.left + scale.bar_length(time), NUMBERS_Y);
             if self.future.is_some()
                 && (at.x - self.handle_x()).abs() < self.handle_width() / 2.0 + 36.0
             {
@@ -224,7 +205,7 @@ impl StoreDiagram<'_> {
         let value = self.read_revision() + self.future.map_or(0, |future| future.seconds);
         let max = self.view.revision + if self.can_look_ahead { HORIZON_SECS } else { 0 };
         let half = self.handle_width() / 2.0;
-        let at = Point::new(self.handle_x().max(half + 3.0), self.numbers_y());
+        let at = Point::new(self.handle_x().max(half + 3.0), NUMBERS_Y);
         // A tab with a grip, whose tip stands on the rail.
         let (width, tip) = (
             2.0 * half,
@@ -251,7 +232,7 @@ impl StoreDiagram<'_> {
                 tabindex="0" aria-label={self.strings.read_at} data-testid="read-line"
                 aria-valuemin={self.view.oldest.to_string()} aria-valuemax={max.to_string()}
                 aria-valuenow={value.to_string()} aria-valuetext={self.read_slider_value_text()} {onkeydown}>
-                { line.map(|(class, x)| svg::vertical_line(class, x, at.y, self.axis_height())) }
+                { line.map(|(class, x)| svg::vertical_line(class, x, at.y, AXIS_HEIGHT)) }
                 { svg::path("store-grip", outline) }
                 { svg::path("store-grip-dots", grip) }
                 { svg::text("store-number middle", at.translated(5.0, -2.0), 14.0, self.handle_label()) }

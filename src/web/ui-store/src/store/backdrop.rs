@@ -29,11 +29,6 @@ impl StoreDiagram<'_> {
         let mut parts: Vec<Html> = numbered
             .map(|revision| line("store-grid", revision))
             .collect();
-        let (first, last) = self.view.window;
-        let followed = self
-            .followed_revision()
-            .filter(|at| (first..=last).contains(at));
-        parts.extend(followed.map(|revision| line("store-followed", revision)));
         if layout.shows_compaction {
             parts.push(self.render_compacted_band());
         }

@@ -39,8 +39,7 @@ pub(super) fn use_descriptions(diagram: &StoreDiagram<'_>, session_id: u32, is_r
         *descriptions.borrow_mut() = html! {
             <>
                 { diagram.render_accessible_table() }
-                // The app announces events itself, whichever tab is open.
-                if diagram.followed.is_none() { <Announcement key={session_id} text={change} cause={AnnouncementKind::Event} /> }
+                <Announcement key={session_id} text={change} cause={AnnouncementKind::Event} />
                 <Announcement text={diagram.selection_summary()} />
             </>
         };
@@ -157,12 +156,12 @@ impl StoreDiagram<'_> {
             })
     }
 
-    /// Returns the result of the latest `etcdctl get`. A tab of the details marks the selected request instead.
+    /// Returns the result of the latest `etcdctl get`.
     pub(super) fn latest_read(&self) -> Option<&ReadResult> {
         self.activity
             .read
             .as_ref()
-            .filter(|_| self.followed.is_none() && self.preview.is_none())
+            .filter(|_| self.preview.is_none())
     }
 
     /// Whether the latest `etcdctl get` returned a key with this prefix.

@@ -11,7 +11,6 @@ use super::{
     layout::StoreLayout,
     selection::Selection,
     state::{DiagramState, change_of, nearest_change},
-    tab::TabOptions,
 };
 use crate::i18n::store::Store as Words;
 use playground_logic::Subject;
@@ -289,25 +288,16 @@ impl StoreControls {
     }
 
     /// Renders the toolbar with the key filter and the overview slider. It appears only if the
-    /// store has many keys or revisions, a filter is set, or a tab of the details supplies its own
-    /// controls.
-    pub(super) fn render_tools(
-        &self,
-        strings: &'static Words,
-        tab: Option<&TabOptions>,
-    ) -> Option<Html> {
+    /// store has many keys or revisions, or a filter is set.
+    pub(super) fn render_tools(&self, strings: &'static Words) -> Option<Html> {
         let view = &self.view;
-        let tools = tab.and_then(|tab| tab.tools.clone());
-        let has_filter =
-            tools.is_some() || view.is_folded || !self.handle.state.borrow().filter.is_empty();
+        let has_filter = view.is_folded || !self.handle.state.borrow().filter.is_empty();
         let has_overview = view.revision - view.oldest >= OVERVIEW_MIN_REVISIONS
             && view.window != (view.oldest, view.revision);
         (has_filter || has_overview).then(|| {
             html! {
                 <div class="store-tools">
-                    { tools.unwrap_or_default() }
                     if has_filter { { self.render_filter(strings) } }
-                    if tab.is_some() { { self.render_pager(strings) } }
                     if has_overview { { self.render_overview_slider(strings) } }
                 </div>
             }

@@ -8,7 +8,7 @@ use crate::i18n::store::Store as Words;
 use playground_logic::{Subject, preview::Preview};
 use session::{
     model::{Row, StoreModel},
-    view::{RequestTrace, StoreActivity},
+    view::StoreActivity,
 };
 use ui_base::drawing::svg;
 
@@ -36,9 +36,6 @@ pub struct StoreDiagram<'a> {
     pub has_console: bool,
     /// The settings of the lesson step that presents the store, or `None` outside a lesson.
     pub presentation: Option<&'a LessonPresentation>,
-    /// The log entry, revision and lease of the selected request, which all panels highlight.
-    /// `None` outside the details.
-    pub followed: Option<&'a RequestTrace>,
 }
 
 impl StoreDiagram<'_> {
@@ -68,10 +65,6 @@ impl StoreDiagram<'_> {
     /// Whether the user has scrolled away from the newest revision, and is not reading at another.
     pub(super) const fn shows_past_window(&self) -> bool {
         self.view.window.1 < self.view.revision && self.read.is_none()
-    }
-
-    pub(super) fn followed_revision(&self) -> Option<u64> {
-        self.followed?.revision
     }
 
     /// Returns the y coordinate of a subject's row, if it has one that scrolls.
@@ -107,18 +100,12 @@ impl StoreDiagram<'_> {
         {
             return Some(highlight.y + highlight.h / 2.0);
         }
-        let lease = self.followed.and_then(|trace| trace.lease);
-        match view.leases.iter().position(|bar| Some(bar.id) == lease) {
-            Some(index) => Some(layout.leases[index]),
-            None => {
-                // A key's own row comes after that of its collapsed group.
-                let first = rows.position(|row| row.is_changed_in(view.revision))?;
-                let is_own = rows.next().is_some_and(|row| {
-                    row.is_in_collapsed_group && row.is_changed_in(view.revision)
-                });
-                Some(layout.rows[first + usize::from(is_own)])
-            }
-        }
+        // A key's own row comes after that of its collapsed group.
+        let first = rows.position(|row| row.is_changed_in(view.revision))?;
+        let is_own = rows
+            .next()
+            .is_some_and(|row| row.is_in_collapsed_group && row.is_changed_in(view.revision));
+        Some(layout.rows[first + usize::from(is_own)])
     }
 
     /// Returns the bottom of the lowest watch lane that scrolls, and has news at the newest revision.

@@ -96,8 +96,6 @@ pub struct LeaseHeapProps {
     /// The number of leases from which the heap is shown.
     #[prop_or(2)]
     pub leases_min: usize,
-    #[prop_or_default]
-    pub can_close: bool,
 }
 
 /// The lease heap's panel.
@@ -123,9 +121,7 @@ pub fn LeaseHeap(props: &LeaseHeapProps) -> Html {
     let paused_at = (!host.animation_frame().playing).then(|| host.now());
     html! {
         <section class="panel lease-heap" aria-label={strings.lease_heap} data-testid="lease-heap">
-            <div class="panel__head"><b>{ strings.lease_heap }</b>{ pile.leader.as_deref().map(strings.heap_owner) }
-                if props.can_close { <span class="grow" />{ ui_host::render_close_side_button(&pane, strings.lease_heap) } }
-            </div>
+            <div class="panel__head"><b>{ strings.lease_heap }</b>{ pile.leader.as_deref().map(strings.heap_owner) }</div>
             <LeasePile host={StableHost(host.clone())} words={pane.words} {pile} {selected} {paused_at} on_select={&pane.follow.select} />
         </section>
     }

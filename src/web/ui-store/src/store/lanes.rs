@@ -419,10 +419,9 @@ impl StoreDiagram<'_> {
         let selected = self
             .is_selected(row, Some(revision.main))
             .then_some("selected");
-        let is_followed = self.followed_revision() == Some(revision.main);
         html! {
             <g key={revision.to_string()} class={classes!(class, selected, self.css_class_if_newest(revision.main))}
-                data-revision={revision.main.to_string()} data-followed={is_followed.then_some("true")}>
+                data-revision={revision.main.to_string()}>
                 { for parts.map(Option::unwrap_or_default) }
             </g>
         }

@@ -188,19 +188,6 @@ fn preferred_pitch(view: &StoreModel, roomy_pitch: f64) -> f64 {
         .clamp(MIN_ROW_PITCH, roomy_pitch)
 }
 
-/// Returns the height in which all rows are visible in a diagram of this width. While there are
-/// few, it includes a row for the key that a preview adds.
-pub fn needed_rows_height(view: &StoreModel, width: f64) -> f64 {
-    let roomy_pitch = match width < NARROW_WIDTH_THRESHOLD {
-        true => MIN_PITCH_FOR_NAMES_ABOVE,
-        false => ROOMY_PITCH,
-    };
-    let ((rows, lanes), pitch) = (count_rows(view), preferred_pitch(view, roomy_pitch));
-    let with_spare_row = ((rows + lanes).max(1.0) + 1.0) * roomy_pitch;
-    (rows * pitch + lanes * pitch.max(WATCH_PITCH.0)).max(with_spare_row.min(SHARED_ROWS_HEIGHT))
-        + ROWS_PADDING
-}
-
 /// Returns the revision and the lease's letter if the latest change was a lease expiry. Returns
 /// `None` otherwise, or if the expiry created no revision, or if its revision is after the visible
 /// range.

@@ -172,12 +172,8 @@ impl StoreDiagram<'_> {
             self.will_have_ended(lease.id).then_some("doomed"),
             self.is_previewed_lease(lease.id).then_some("previewed")
         );
-        let is_followed = self
-            .followed
-            .is_some_and(|trace| trace.lease == Some(lease.id));
         html! {
-            <g key={lease.id.0} {class} data-lease={lease.id.0.to_string()} data-renewal={renewal_name(lease.renewal)}
-                data-followed={is_followed.then_some("true")}>
+            <g key={lease.id.0} {class} data-lease={lease.id.0.to_string()} data-renewal={renewal_name(lease.renewal)}>
                 { for parts }
             </g>
         }

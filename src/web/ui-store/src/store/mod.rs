@@ -19,7 +19,6 @@ mod effects;
 mod future;
 mod groups;
 pub mod heap;
-mod height;
 mod highlights;
 pub mod inspector;
 mod lanes;
@@ -31,7 +30,6 @@ mod preview;
 mod scrolling;
 mod selection;
 pub mod state;
-pub mod tab;
 mod watches;
 
 use yew::prelude::*;
@@ -43,7 +41,6 @@ use controls::{StateHandle, StoreControls};
 pub use diagram::StoreDiagram;
 use session::PaneData;
 use state::DiagramState;
-use tab::TabOptions;
 use ui_base::{
     drawing::{
         geometry::{Size, svg_number},
@@ -68,12 +65,13 @@ pub struct StoreProps {
     pub pane: PanelProps,
     #[prop_or_default]
     pub presentation: Option<LessonPresentation>,
-    #[prop_or_default]
-    pub tab: Option<TabOptions>,
-    /// Whether this is the playground's diagram. Outside the playground and its details, the
+    /// Whether this is the playground's diagram. Elsewhere, the
     /// inspector covers part of the diagram, and offers no actions.
     #[prop_or_default]
     pub is_playground: bool,
+    /// Whether a console in view reports each result, which the caption then omits.
+    #[prop_or_default]
+    pub has_console: bool,
     /// Whether the diagram previews commands although it belongs to a lesson.
     #[prop_or_default]
     pub is_practice: bool,
@@ -89,8 +87,7 @@ pub fn Store(props: &StoreProps) -> Html {
     // Subscribe to everything, because watch events and lease renewals reach clients without
     // changing the store.
     let host = use_host_updates(&props.pane.host, PaneData::Whole);
-    let member = props.tab.as_ref().map(|tab| tab.member);
-    let member = member.unwrap_or_else(|| host.read(Session::best_informed_member));
+    let member = host.read(Session::best_informed_member);
     let store_stamp = (
         host.session_id(),
         host.read(|session| session.store_view_fingerprint(member)),
@@ -148,8 +145,8 @@ fn use_diagram_state(step: Option<&LessonPresentation>, session_id: u32) -> Stat
 #[component]
 fn StoreContent(props: &StoreContentProps) -> Html {
     let (pane, presentation) = (&props.store.pane, props.store.presentation.as_ref());
-    let (strings, tab) = (pane.words.store(), props.store.tab.as_ref());
-    let has_own_inspector = tab.is_none() && !props.store.is_playground;
+    let strings = pane.words.store();
+    let has_own_inspector = !props.store.is_playground;
     // A puzzle's pictures show one session after another in the same step.
     let session_id = if has_own_inspector {
         0
@@ -165,11 +162,7 @@ fn StoreContent(props: &StoreContentProps) -> Html {
 
     let (measured, scale) = use_picture_size(&body, DEFAULT_SIZE);
     // On a large screen, scale up the whole diagram, including its text.
-    let zoom = if measured.w > 1_300.0 && tab.is_none() {
-        1.25
-    } else {
-        1.0
-    };
+    let zoom = if measured.w > 1_300.0 { 1.25 } else { 1.0 };
     let size = Size::new(measured.w / zoom, (measured.h / zoom).floor());
 
     let is_free_play = !has_own_inspector && future::is_offered(&pane.host);
@@ -206,15 +199,15 @@ fn StoreContent(props: &StoreContentProps) -> Html {
         preview: preview.as_deref(),
         else_reason: preview::explain_failed_transaction(
             pane,
-            view.activity.outcome.as_ref().filter(|_| {
-                !props.store.is_playground && (is_free_play || props.store.is_practice)
-            }),
+            view.activity
+                .outcome
+                .as_ref()
+                .filter(|_| !props.store.has_console && (is_free_play || props.store.is_practice)),
         ),
         selected: selected.as_ref(),
-        has_console: props.store.is_playground,
+        has_console: props.store.has_console,
         is_filtered: !state.filter.is_empty(),
         presentation,
-        followed: tab.map(|_| &*pane.follow.trace),
     };
     let controls = StoreControls {
         handle,
@@ -227,7 +220,6 @@ fn StoreContent(props: &StoreContentProps) -> Html {
     motion::use_lease_motion(&pane.host, &section, diagram.animated_parts());
     selection::use_revealed_subject(&controls, !has_own_inspector, size.w);
     selection::use_return_after_write(&controls, presentation.is_none().then_some(props.inputs.0));
-    tab::use_read_report(tab, diagram.read, state.is_dragging);
     let (hidden_rows, on_scroll) =
         scrolling::use_scrolling(&diagram, layout.clone(), &body, zoom * scale, size);
 
@@ -238,30 +230,12 @@ fn StoreContent(props: &StoreContentProps) -> Html {
         .map_or(strings.title, |compared| compared.title);
     let on_drag = controls.axis_drag_handler(&header);
     let view_box = |height: f64| format!("0 0 {} {}", svg_number(size.w), svg_number(height));
-    let tools = controls.render_tools(strings, tab);
-    let (tools_above, tools_in_heading) = if tab.is_none() && size.w >= TOOLS_IN_HEADING_WIDTH {
+    let tools = controls.render_tools(strings);
+    let (tools_above, tools_in_heading) = if size.w >= TOOLS_IN_HEADING_WIDTH {
         (None, tools)
     } else {
         (tools, None)
     };
-    // Looking at the past, filtering and previewing move no other panel.
-    let is_at_rest = is_at_present && addition.is_none() && state.filter.is_empty();
-    let needed_height = (props.store.is_playground && is_at_rest).then(|| {
-        let picture = diagram.axis_height() + layout::needed_rows_height(&view, size.w);
-        let tools = tools_above.as_ref().map_or(0.0, |_| height::TOOLS_HEIGHT);
-        // The panel has a border.
-        (picture * zoom + height::CAPTION_HEIGHT + tools) * scale + 3.0
-    });
-    height::use_needed_height(
-        &section,
-        needed_height,
-        (
-            props.store_stamp,
-            size.w,
-            state.toggled_prefixes,
-            strings.title,
-        ),
-    );
     let has_foot = !is_blank || view.activity.outcome.is_some();
     let is_foot_empty =
         props.store.is_playground && hidden_rows == (0, 0) && diagram.caption().1.is_empty();
@@ -270,8 +244,8 @@ fn StoreContent(props: &StoreContentProps) -> Html {
             data-narrow={layout.is_narrow.to_string()} data-playground={props.store.is_playground.then_some("true")}>
             { tools_above }
             <div class="store-header">
-                if tab.is_none() { { controls.render_heading(title, strings, tools_in_heading) } }
-                <svg class="store-axis" ref={header} viewBox={view_box(diagram.axis_height())}
+                { controls.render_heading(title, strings, tools_in_heading) }
+                <svg class="store-axis" ref={header} viewBox={view_box(axis::AXIS_HEIGHT)}
                     role="group" aria-label={strings.revision} onpointerdown={on_drag.clone()}
                     onpointermove={on_drag.clone()} onpointerup={on_drag.clone()}
                     onpointercancel={on_drag}>

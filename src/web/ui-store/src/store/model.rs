@@ -61,8 +61,8 @@ impl ModelCache {
     }
 }
 
-/// The picture shows only as many revisions as have room for their values. A tab of the details keeps a
-/// long range. Neither dragging within the range nor selecting reads the store again. With `preview`, the
+/// The picture shows only as many revisions as have room for their values.
+/// Neither dragging within the range nor selecting reads the store again. With `preview`, the
 /// model is that of the store after the previewed command.
 #[hook]
 pub(super) fn use_model_and_layout(
@@ -141,10 +141,7 @@ pub(super) fn use_model_and_layout(
                 }
                 let layout = StoreLayout::new(&view, strings, size, options);
                 let shown = view.columns.len() as u64;
-                if props.store.tab.is_some()
-                    || layout.excess_revisions == 0
-                    || shown <= MIN_REVISIONS
-                {
+                if layout.excess_revisions == 0 || shown <= MIN_REVISIONS {
                     let mut last = last.borrow_mut();
                     (last.columns, last.was_pinned) = (view.columns.clone(), state.read.is_some());
                     // Keeping the preview alive makes its address unique.
@@ -188,7 +185,7 @@ fn remove_ended(view: &mut StoreModel) {
 }
 
 fn choose_row_size(props: &super::StoreProps) -> RowSize {
-    if props.is_playground || props.is_practice || props.tab.is_some() {
+    if props.is_playground || props.is_practice {
         RowSize::Compact
     } else if props.presentation.is_some() && !browser::is_presenting() {
         RowSize::Medium

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::{
     differences::Differences,
     keys::render_keys,
+    panel::render_close_button,
     resolve::resolve,
     sequence::Sequence,
     slices::{Running, use_task},
@@ -158,6 +159,7 @@ pub(super) fn ComparisonView(
                 if let Some(replay) = running.filter(|_| finished.is_some()) {
                     { render_keep_button(pane, replay, { let error = keep_error.setter(); Callback::from(move |text| error.set(text)) }) }
                 }
+                { render_close_button(host, words) }
             </div>
             <div class="why__body" id={*body_id} tabindex="0" role="group" aria-label={strings.region}>
                 if !error.is_empty() { <p class="why__error">{ render_prose(&error) }<Announcement first=true text={error.clone()} /></p> }

@@ -18,7 +18,7 @@ mod terms;
 mod timings;
 
 pub use panel::ExplanationPanel;
-pub(crate) use panel::{render_protocol_switch, why_button_id};
+pub(crate) use panel::why_button_id;
 pub use request::RequestExplanation;
 pub(crate) use resolve::has_crash_column;
 pub use sequence::Sequence;

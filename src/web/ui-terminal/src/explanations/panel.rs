@@ -12,12 +12,12 @@ use super::{
     slices::use_task,
     timings::render_timings,
 };
-use crate::i18n::TerminalStrings as _;
+use crate::{i18n::TerminalStrings as _, requests::Notations};
 use explanation::{Subject, rpc_name};
 use session::model::EntryContent;
 use ui_base::{
     command::{ExplanationPath, UiCommand, WhatIf},
-    components::{Button, Field, Size, Variant},
+    components::{Button, Field, IconButton, Size, Variant},
     drawing::{icon::Glyph, prose::render_prose},
     i18n::Strings,
     platform::{announce::Announcement, browser, focus},
@@ -227,7 +227,7 @@ fn OpenPanel(
                     { button(UiCommand::RevealRow(true), None, Variant::Primary, if revealed < rows { strings.next } else { strings.show_answer }) }
                 }
                 { render_protocol_switch(host, words) }
-                { button(UiCommand::Explain(None), None, Variant::Normal, strings.close) }
+                { render_close_button(host, words) }
             </div>
             <div class="why__body" id={BODY_ID} tabindex="0" role="group" aria-label={strings.region}>
                 if let Some(error) = error.map(|error| error.say(words.language.speech())) { <p class="why__error">{ render_prose(&error) }<Announcement first=true text={error.clone()} /></p> }
@@ -236,13 +236,20 @@ fn OpenPanel(
                     <Sequence explanation={found.explanation.clone()} {words} shows_protocol={*shows_protocol} {revealed} on_cause={open(ExplanationPath::with_cause)} {column} />
                 }
                 if let Some(crashes) = crashes { { render_crash_notes(&crashes.borrow(), words) } }
+                if let Some(Subject::Request(request)) = found.filter(|_| path.what_if.is_none() && revealed > rows).map(|found| found.subject) {
+                    <Notations pane={pane.clone()} of={request.key} />
+                }
             </div>
             { render_questions(pane, path, offers) }
         </section>
     }
 }
 
-pub(crate) fn render_protocol_switch(host: &Host, words: &Strings) -> Html {
+pub(super) fn render_close_button(host: &Host, words: &Strings) -> Html {
+    html! { <IconButton icon={Glyph::Cross} label={words.menu.close} onclick={host.on_click(UiCommand::Explain(None))} /> }
+}
+
+fn render_protocol_switch(host: &Host, words: &Strings) -> Html {
     let (strings, is_pressed) = (words.explanations(), host.ui().shows_protocol());
     html! {
         <Button size={Size::Small} variant={Variant::Quiet} {is_pressed} title={strings.protocol_help} onclick={host.on_click(UiCommand::ToggleProtocol)}>

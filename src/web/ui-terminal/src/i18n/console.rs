@@ -5,7 +5,6 @@ ui_base::texts! {
 
     region: &'static str = "Console", "控制台";
     transcript: &'static str = "Commands, output and events", "命令、输出和事件";
-    menu: &'static str = "Console menu", "控制台菜单";
     copy: &'static str = "Copy commands and output", "复制命令和输出";
     welcome: &'static str =
         "Commands, their output and what the cluster does appear here, in order.",

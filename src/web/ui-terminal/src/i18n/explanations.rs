@@ -11,9 +11,8 @@ ui_base::texts! {
     see_election: &'static str = "See the election", "查看选举";
     region: &'static str = "Explanation", "解释";
     back: &'static str = "Back", "返回";
-    close: &'static str = "Close", "关闭";
     request: &'static str = "The request to explain", "要解释的请求";
-    protocol: &'static str = "Protocol", "协议细节";
+    protocol: &'static str = "Protocol details", "协议细节";
     protocol_help: &'static str = "Show etcd’s message names, disk syncs and times", "显示 etcd 的消息名、落盘和时间";
     next: &'static str = "Next step", "下一步";
     show_answer: &'static str = "Show the answer", "显示答案";

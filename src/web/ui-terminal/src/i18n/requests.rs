@@ -7,25 +7,9 @@ ui_base::texts! {
     /// Request tab strings.
     pub struct Requests;
 
-    /// Tab title.
-    request: &'static str = "Request", "请求";
+    notations: &'static str = "The request as Go, gRPC and curl", "这个请求的 Go、gRPC 和 curl 写法";
 
-    /// Empty state before any request has been sent.
-    none: &'static str =
-        "Run a command to see its request in etcdctl, Go, gRPC and curl form, with an explanation \
-         of each response field.",
-        "运行一条命令：这里会列出它的请求，分别写成 etcdctl、Go、gRPC 和 curl，并说明响应中每个字段的含义。";
-
-    /// Empty state when the followed item has no recorded request.
-    unknown: &'static str =
-        "The selected item has no recorded request.",
-        "选中的对象没有请求记录。";
-
-    /// The note shown after the command's text when the user has selected nothing and the tab falls
-    /// back to the latest command.
-    last: &'static str = "most recent command", "最近一条命令";
-
-    calls: &'static str = "Requests sent by this command", "此命令发出的请求";
+    unknown: &'static str = "This request is too old to be shown.", "这个请求太早，已无法显示。";
 
     /// Heading of the Go format.
     go: &'static str = "Go (clientv3)", "Go（clientv3）";

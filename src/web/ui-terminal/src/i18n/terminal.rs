@@ -277,9 +277,6 @@ ui_base::texts! {
 
     find_close: &'static str = "Close the search", "关闭查找";
 
-    /// The button that copies the session as a list of commands.
-    copy_script: &'static str = "Copy as script", "复制为脚本";
-
     /// Status after a successful copy.
     copied: &'static str = "Copied", "已复制";
 

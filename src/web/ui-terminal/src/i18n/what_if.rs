@@ -15,7 +15,7 @@ ui_base::texts! {
     region: &'static str = "Comparison", "对比";
     title: fn(&str) -> String = |change| format!("What if: {change}"), |change| format!("假如：{change}");
     replaying: &'static str = "Replaying", "正在重放";
-    keep: &'static str = "Keep", "保留";
+    keep: &'static str = "Keep as a timeline", "保留为时间线";
     keep_help: &'static str = "Continue from this replay. The original stays as another timeline.", "从这次重放继续。原来的那次仍是另一条时间线。";
     original: &'static str = "Original", "原来";
     replay: &'static str = "What if", "假如";

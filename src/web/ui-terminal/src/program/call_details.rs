@@ -9,7 +9,10 @@ use crate::{
 };
 use session::view::{GoCall, GoCallDetail};
 use ui_base::i18n::Strings;
-use ui_host::{PanelProps, follow::Subject, trace_bar};
+use ui_host::{
+    PanelProps,
+    follow::{Subject, reveal_in_panel},
+};
 
 /// Renders one titled row of a call's details.
 fn render_detail_row(title: &'static str, content: Html) -> Html {
@@ -86,7 +89,7 @@ fn render_trace_target_button(pane: &PanelProps, target: Subject, name: String) 
     let (host, choose) = (pane.host.clone(), pane.follow.select.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         choose.emit(Some(target.clone()));
-        trace_bar::reveal_in_panel(&host, &target);
+        reveal_in_panel(&host, &target);
     });
     html! { <button type="button" class="tag" {onclick}>{ name }</button> }
 }

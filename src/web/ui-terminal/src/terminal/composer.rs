@@ -37,10 +37,13 @@ fn finished_words(before: &str) -> Vec<&str> {
     words.strip_prefix(&["etcdctl"]).unwrap_or(&words).to_vec()
 }
 
+/// A longer note would push the next chip out of view, so it is only the tooltip.
+const NOTE_BYTES_MAX: usize = 32;
+
 pub(super) fn render_chip(text: &str, note: &str, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button type="button" class="chip" title={note.to_owned()} {onclick}>
-            <span>{ text }</span>if !note.is_empty() { { " " }<small>{ note }</small> }
+            <span>{ text }</span>if (1..=NOTE_BYTES_MAX).contains(&note.len()) { { " " }<small>{ note }</small> }
         </button>
     }
 }
@@ -115,7 +118,6 @@ impl PromptEvents {
                 <button type="button" class="chip composer__previous" aria-label={strings.previous} onclick={recall}
                     disabled={self.props.memory.borrow().history.end_number() == 0}>{ "↑" }</button>
                 { for VERBS.into_iter().zip(strings.verbs).map(verb) }
-                { self.props.last_choice.clone() }
             </>
         }
     }

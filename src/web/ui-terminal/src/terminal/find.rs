@@ -5,11 +5,13 @@ use yew::prelude::*;
 
 use crate::i18n::TerminalStrings as _;
 use ui_base::{
+    command::UiCommand,
     components::IconButton,
     drawing::icon::{Glyph, icon},
     i18n::Strings,
     platform::{announce, browser, keys::key_name},
 };
+use ui_host::PanelProps;
 
 /// The DOM ID of the search input.
 const FIND_INPUT_ID: &str = "find";
@@ -118,6 +120,10 @@ fn render_find_bar(
             <IconButton icon={Glyph::Cross} label={strings.find_close} onclick={close.reform(|_: MouseEvent| ())} />
         </div>
     }
+}
+
+pub fn render_find_button(pane: &PanelProps) -> Html {
+    html! { <IconButton icon={Glyph::Find} act="find" label={pane.words.terminal().find} onclick={pane.host.on_click(UiCommand::SearchConsole)} /> }
 }
 
 /// Returns a key handler that opens the find bar on Ctrl-F or Cmd-F.

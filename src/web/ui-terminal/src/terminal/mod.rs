@@ -22,7 +22,6 @@ mod history;
 mod lines;
 mod listbox;
 mod memory;
-mod menu;
 mod paste;
 mod pasting;
 mod prompt;
@@ -39,4 +38,5 @@ mod welcome;
 mod wrap;
 mod write_outcome;
 
-pub use console::{Console, LessonClient, Usage};
+pub use console::{Console, LessonClient, ShellItems, Usage};
+pub use find::render_find_button;

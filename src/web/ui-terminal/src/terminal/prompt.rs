@@ -57,8 +57,6 @@ pub(super) struct Props {
     pub first_visit: bool,
     /// Whether an empty prompt offers choices.
     pub offers_verbs: bool,
-    /// Follows the verbs below an empty prompt.
-    pub last_choice: Html,
     /// The name of the client that types, if there are several.
     pub client: Option<AttrValue>,
     /// The control that shows and chooses the members to use.
@@ -84,7 +82,6 @@ impl PartialEq for Props {
             && self.offers_verbs == other.offers_verbs
             && self.client == other.client
             && self.interrupted_shell == other.interrupted_shell
-            && self.last_choice == other.last_choice
     }
 }
 

@@ -14,7 +14,10 @@ use ui_base::{
     drawing::{formatting::format_clock_time, prose::render_prose},
     i18n::Strings,
 };
-use ui_host::{follow::Subject, host::Host, trace_bar::reveal_in_panel};
+use ui_host::{
+    follow::{Subject, reveal_in_panel},
+    host::Host,
+};
 use units::Micros;
 
 /// The context needed to render write outcome rows.

@@ -65,27 +65,38 @@ pub fn App(props: &Props) -> Html {
         follow: follow.clone(),
     };
     let (pane, stable_pane) = (pane(&host), pane(&props.host));
-    let notices = render_notices(&host, &stable_pane);
+    let (notices, services) = (
+        render_notices(&host, &stable_pane),
+        render_services(&host, &stable_pane),
+    );
     if let Some(pictures) = embedded::render_pictures(&stable_pane)
         .filter(|_| host.playground_mode() == Mode::Workbench)
     {
         return pictures;
     }
-    html! { <Learn {pane} {stable_pane} prefs={*prefs} on_prefs={choose}>{ notices }</Learn> }
+    html! { <Learn {pane} {stable_pane} prefs={*prefs} on_prefs={choose} {notices}>{ services }</Learn> }
 }
 
-/// Renders the ARIA live regions and the notices about shared links, stored sessions and external
-/// clients, which are real programs connected through etcdscope-serve.
-fn render_notices(host: &Host, stable_pane: &PanelProps) -> Html {
+/// Renders the ARIA live regions, and the components that work without showing anything.
+fn render_services(host: &Host, stable_pane: &PanelProps) -> Html {
     let (stable_host, strings) = (&stable_pane.host, stable_pane.words);
     html! {
         <>
             <ui_host::host::EffectProbe host={stable_host.clone()} />
             <ClusterEventAnnouncer host={stable_host.clone()} words={strings} />
             { announce::render_aria_live_regions() }
-            { render_link_notice(host, strings) }
             <screens::Openers host={ui_host::host::StableHost(stable_host.clone())} words={strings} is_startup_complete={host.is_startup_complete()} />
-            { render_restore_notice(host, strings) }
+        </>
+    }
+}
+
+/// Renders the notices about shared links, stored sessions and external clients, which are real programs
+/// connected through etcdscope-serve.
+fn render_notices(host: &Host, stable_pane: &PanelProps) -> Html {
+    html! {
+        <>
+            { render_link_notice(host, stable_pane.words) }
+            { render_restore_notice(host, stable_pane.words) }
             if host.may_have_external_client_notice() {
                 { render_live(stable_pane, |pane| outside::render_external_clients_notice(&pane.host, pane.words)) }
             }

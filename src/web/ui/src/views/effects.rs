@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::{learn::go_editor, shortcuts_dialog, splitters};
+use super::{frame::splitters, learn::go_editor, shortcuts_dialog};
 use ui_base::platform::{browser, focus, storage::Key};
 use ui_features::{screens, tab::Tab};
 use ui_host::{
@@ -12,14 +12,13 @@ use ui_host::{
 
 /// On a busy machine Yew renders several keystrokes later, and a hidden prompt would miss them.
 fn show_all_panels_now(host: &Host) -> Option<()> {
-    let root = browser::document()?
-        .query_selector("[data-maximized]")
-        .ok()??;
-    host.ui()
-        .layout()
-        .maximized
-        .is_none()
-        .then(|| root.remove_attribute("data-maximized").ok())?
+    let is_covered = host.is_editor_open() || host.ui().explanation().is_some();
+    browser::document()
+        .filter(|_| host.ui().layout().alone.is_none() && !is_covered)?
+        .query_selector("[data-alone] [data-place=console]")
+        .ok()??
+        .remove_attribute("inert")
+        .ok()
 }
 
 #[hook]

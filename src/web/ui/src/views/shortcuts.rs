@@ -23,7 +23,7 @@ use ui_host::host::{Host, Session};
 
 /// Handles Escape. An open popover or dialog is left to close itself. Otherwise, the first
 /// applicable action is taken: leave an explanation, discard an action that was attempted in the past, return to the
-/// present, clear the selection, restore a maximized panel, or close the details.
+/// present, clear the selection, or show all panels again.
 fn on_escape(host: &Host, document: &Document) -> Option<()> {
     let open = document.query_selector(":popover-open, dialog[open]");
     if matches!(open, Ok(Some(_))) {
@@ -39,9 +39,8 @@ fn on_escape(host: &Host, document: &Document) -> Option<()> {
     } else if !host.try_dispatch(UiCommand::LeaveFuture)
         && !host.try_dispatch(UiCommand::Select(None))
     {
-        let mut commands = [LayoutCommand::Unmaximize, LayoutCommand::CloseDetails].into_iter();
-        return commands
-            .any(|command| host.try_dispatch(command.into()))
+        return host
+            .try_dispatch(LayoutCommand::ShowAll.into())
             .then_some(());
     }
     Some(())

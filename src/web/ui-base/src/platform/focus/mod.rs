@@ -24,8 +24,7 @@ use yew::prelude::*;
 use crate::platform::browser;
 
 /// The selector for the panels in which single-key shortcuts apply while they have the focus.
-pub const PANEL_SELECTOR: &str =
-    "[data-tab=playground] :is(.header, .time-bar, .stage, .learn-cluster, .log, .panel.inspector)";
+pub const PANEL_SELECTOR: &str = "[data-tab=playground] :is(.header, .time-bar, [data-place=tabs], [data-place=cluster], .instrument)";
 /// The selector for elements that leave the focus on the prompt when clicked. Marks and dots are
 /// excluded: they keep the focus, so that arrow keys can navigate from them.
 const CLICK_RETURNS_TO_PROMPT: &str = "button, summary, a[href], .scene, [data-explains]";

@@ -6,14 +6,15 @@ use web_sys::{Document, Element, HtmlTextAreaElement, Node};
 
 use super::{closest, focus_without_scrolling, target_element};
 
-/// The selector for the regions that F6 cycles through. The console has three: its header,
+/// The selector for the regions that F6 cycles through. The console has three: its header or toolbar,
 /// its transcript and its prompt.
-const REGION_SELECTOR: &str = "[data-tab=playground] > .header, .notice-bar, .lesson, .stage, \
-                       .terminal > .panel__head, .shell, .composer, .panel.inspector, .time-bar, \
-                       [data-tab=playground] main > :is(.store, .learn-cluster, .learn-inspector, .learn-editor)";
-/// The selector suffix for the Raft log, the endpoint picker and the end of the time bar, which only F6 treats as
+const REGION_SELECTOR: &str = "[data-tab=playground] > .header, .notice-bar, .lesson, \
+                       .terminal > .panel__head, .shell, .composer, .time-bar, [data-place=toolbar], \
+                       [data-place=editor], [data-place=inspector], [data-place=tabs], \
+                       [data-place=picture], [data-place=cluster]";
+/// The selector suffix for the endpoint picker and the end of the time bar, which only F6 treats as
 /// separate regions. Arrow keys can't leave the prompt or the slider.
-const F6_ONLY_REGIONS: &str = ", .log, .endpoint, .time-bar__state";
+const F6_ONLY_REGIONS: &str = ", .endpoint, .time-bar__state";
 /// The selector for the element that gets the focus on entering a region. Regions without one use
 /// their first tab stop.
 const REGION_ENTRY_POINTS: &str =
@@ -25,11 +26,10 @@ const TAB_STOPS: &str = "[tabindex=\"0\"], textarea, input, select, summary, a[h
 /// stop on a term to show its explanation, but entering a region never focuses one.
 const GLOSSARY_TERMS: &str = "[data-explains][tabindex]:not(.scene *)";
 
-/// Whether an element is visible. Content of a closed `<details>` is checked separately, because it
-/// still has a size.
+/// Whether an element is visible. A covered place and the content of a closed `<details>` still have a size.
 pub fn is_visible(element: &Element) -> bool {
     element.get_bounding_client_rect().width() > 0.0
-        && closest(element, "details:not([open]) > :not(summary)").is_none()
+        && closest(element, "[inert], details:not([open]) > :not(summary)").is_none()
 }
 
 /// Returns the visible descendants of `element` that match `selector`.

@@ -99,20 +99,6 @@ pub fn on_navigation(listener: impl Fn() + 'static) -> Option<EventListener> {
     ))
 }
 
-/// Reloads the app with a new session, and with this number of members if one is given.
-pub fn reload_with_new_session(members: Option<usize>) {
-    let mut route = Route::current().settings();
-    if let Some(mode) = Route::current().get(Param::Mode) {
-        route = route.with(Param::Mode, &mode);
-    }
-    if let Some(count) = members {
-        route = route
-            .with(Param::Members, &count.to_string())
-            .without(Param::World);
-    }
-    reload_at(&route);
-}
-
 /// Loads the app again at this URL, as if that were newly opened.
 pub fn reload_at(route: &Route) {
     write(route, None, false);

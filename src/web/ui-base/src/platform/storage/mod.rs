@@ -29,8 +29,6 @@ pub enum Key<'a> {
     CodeLanguage,
     /// The playground's mode. Only earlier releases let the user choose the Workbench's.
     Mode,
-    /// Present if the user has closed the logs beside the cluster.
-    ClosedLogs,
     PanelSizes,
     /// Present if the user turned off the suggestions at the prompt.
     Suggestions,
@@ -102,7 +100,6 @@ impl Key<'_> {
             Self::Verbosity => ("telling", "", Kind::Setting),
             Self::CodeLanguage => ("code", "", Kind::Setting),
             Self::Mode => ("mode", "", Kind::Setting),
-            Self::ClosedLogs => ("closed-logs", "", Kind::Setting),
             Self::PanelSizes => ("sizes", "", Kind::Setting),
             Self::Suggestions => ("next", "", Kind::Setting),
             Self::CommandHistory => ("history", "", Kind::Setting),

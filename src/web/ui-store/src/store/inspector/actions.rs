@@ -25,7 +25,7 @@ pub(super) struct ActionParts {
 
 /// Whether the command writes the current value, which is of use only after the user has edited it.
 const fn needs_editing(kind: &ActionKind) -> bool {
-    matches!(kind, ActionKind::Change | ActionKind::WriteIfUnchanged)
+    matches!(kind, ActionKind::Change)
 }
 
 fn perform(host: &Host, action: &Action, is_second_press: bool) {

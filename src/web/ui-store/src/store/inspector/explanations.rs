@@ -23,18 +23,18 @@ fn find_generation(
 pub(super) fn explain_create_revision(detail: &KeyDetail, strings: &Strings) -> String {
     let (number, tombstone) = find_generation(detail, detail.create);
     let tombstone = tombstone.map(|tombstone| tombstone.revision.to_string());
-    (strings.keys().explain_create_revision)(&format!("r{}", detail.create), tombstone, number)
+    (strings.keys().explain_create_revision)(&format!("rev {}", detail.create), tombstone, number)
 }
 
 /// Returns a sentence that explains the key's `mod_revision`.
 pub(super) fn explain_mod_revision(detail: &KeyDetail, strings: &Strings) -> String {
     let entry = detail.index.map(|index| index.to_string());
-    (strings.keys().explain_mod_revision)(&format!("r{}", detail.modified), entry, detail.at.sub)
+    (strings.keys().explain_mod_revision)(&format!("rev {}", detail.modified), entry, detail.at.sub)
 }
 
 /// Returns a sentence that explains the key's `version`.
 pub(super) fn explain_version(detail: &KeyDetail, strings: &Strings) -> String {
-    (strings.keys().explain_version)(detail.version, &format!("r{}", detail.create))
+    (strings.keys().explain_version)(detail.version, &format!("rev {}", detail.create))
 }
 
 /// Returns a sentence that explains why the key is or is not attached to a lease.

@@ -24,7 +24,7 @@ const VALUE_BYTES_MAX: usize = 64 * 1024;
 const WRAPPED_VALUE_BYTES_MAX: usize = 2 * 1024;
 const HISTORY_ROWS_MAX: usize = 50;
 /// The room for a value in the history, in characters.
-const HISTORY_COLUMNS: f64 = 27.0;
+const HISTORY_COLUMNS: f64 = 20.0;
 
 pub fn details(context: &Context<'_>, key: &Bytes, revision: Option<u64>) -> Details {
     let name = escape_key(key);
@@ -71,12 +71,13 @@ pub fn details(context: &Context<'_>, key: &Bytes, revision: Option<u64>) -> Det
         )
     };
     let body = html! {
-        <>
-            { state.map(|text| render_sentence(Some("caution"), text)) }
-            if has_value { { value() }{ render_fields(context, &detail) } }
-            { render_history(context, &detail) }
-            if has_value { { render_explanations(context, &detail) } }
-        </>
+        <div class="subject__columns">
+            <div>
+                { state.map(|text| render_sentence(Some("caution"), text)) }
+                if has_value { { value() }{ render_fields(context, &detail) }{ render_explanations(context, &detail) } }
+            </div>
+            <div>{ render_history(context, &detail) }</div>
+        </div>
     };
     Details {
         label: Some((context.words.revisions().card)(
@@ -136,7 +137,7 @@ fn render_value(context: &Context<'_>, detail: &KeyDetail) -> Html {
     };
     let change = previous.and_then(|row| {
         if row.value == detail.value {
-            return Some(render_sentence(None, (context.words.revisions().same_value)(&row.revision.to_string())));
+            return Some(render_sentence(None, (context.words.revisions().same_value)(&format!("rev {}", row.revision.main))));
         }
         let fields = changed_fields(&row.value, &detail.value);
         // If fields were only added, their marks above say it all.
@@ -186,7 +187,7 @@ pub(super) fn describe_origin(context: &Context<'_>, detail: &KeyDetail) -> Stri
     let entry = detail
         .index
         .zip(detail.term)
-        .map(|(index, term)| (strings.entry)(&index.to_string(), &term.to_string()));
+        .map(|(index, term)| (strings.entry)(&index.0.to_string(), &term.0.to_string()));
     let by = detail.by.as_ref().map(|by| match &by.shell {
         Some(shell) => (strings.by_name)(
             &context.words.shell_name(shell),

@@ -1,11 +1,11 @@
-//! The inspector's details of a member: its state, and the end of its Raft log.
+//! The inspector's details of a member: its state, its own copy of the keys, and the end of its Raft log.
 
 use raft::Role;
 use yew::prelude::*;
 
-use super::{Context, Details, render_list};
+use super::{Context, Details, listing::render_keys, render_list};
 use crate::i18n::StoreStrings as _;
-use playground_logic::Subject;
+use playground_logic::{Subject, facts};
 use session::view::{LogEntry, LogTail, Power, RequestOutcome};
 use ui_base::labels::describe_entry;
 
@@ -89,8 +89,10 @@ pub(super) fn details(context: &Context<'_>, index: usize) -> Details {
             _ => strings.follower,
         };
         let values = [role.to_owned(), member.client.clone(), member.term.0.to_string(), member.revision.to_string(), member.last_index.0.to_string()];
+        let (keys, _) = facts::keys_with_prefix(context.session, index, b"");
+        let keys = (keys.count > 0).then(|| render_keys(context, &(context.words.inspector().keys_at)(member.revision), &keys, 0, Some(member.revision)));
         let facts = context.words.inspector().member_facts.into_iter().zip(values);
-        html! { <><dl>{ for facts.map(|(label, value)| html! { <div><dt>{ label }</dt><dd>{ value }</dd></div> }) }</dl>{ render_log(context, index) }</> }
+        html! { <><dl>{ for facts.map(|(label, value)| html! { <div><dt>{ label }</dt><dd>{ value }</dd></div> }) }</dl>{ keys }{ render_log(context, index) }</> }
     });
     Details {
         name: cluster.member_name(index).to_owned(),

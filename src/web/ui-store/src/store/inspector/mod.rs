@@ -1,6 +1,6 @@
 //! The inspector (`style/inspector.css`): the details of the selected key, revision, prefix, lease,
-//! watch or member, followed by the commands that act on it. The playground, the details and the
-//! store diagram of a lesson all show this one component.
+//! watch or member, followed by the commands that act on it. The playground and the
+//! store diagram of a lesson both show this one component.
 
 mod actions;
 mod explanations;
@@ -22,7 +22,7 @@ use ui_host::{PanelProps, use_panel_updates};
 pub struct InspectorProps {
     pub pane: PanelProps,
     pub subject: Subject,
-    /// The member whose store is shown. The default is that of the shared selection.
+    /// The member whose store is shown. The default is the one that knows the most.
     #[prop_or_default]
     pub member: Option<usize>,
     /// Selects another subject, or closes the inspector.
@@ -30,8 +30,9 @@ pub struct InspectorProps {
     /// Whether to offer actions, if the session allows them.
     #[prop_or_default]
     pub has_actions: bool,
-    #[prop_or(true)]
-    pub can_close: bool,
+    /// Further details, which follow the subject's own.
+    #[prop_or_default]
+    pub children: Html,
 }
 
 /// What each kind of subject needs for rendering.
@@ -93,7 +94,9 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     // Clients and members change without any change to the store.
     let pane = &use_panel_updates(&props.pane, PaneData::Whole);
     let (subject, strings) = (&props.subject, pane.words.inspector());
-    let member = props.member.unwrap_or(pane.follow.member);
+    let member = props
+        .member
+        .unwrap_or_else(|| pane.host.read(Session::best_informed_member));
     // An action would answer a lesson's task or a challenge.
     let has_actions = props.has_actions
         && pane
@@ -148,9 +151,9 @@ pub fn Inspector(props: &InspectorProps) -> Html {
             <div class="subject__head">
                 <h2><span>{ kind }</span>{ " " }<code>{ &details.name }</code></h2>
                 { actions.notation }
-                if props.can_close { <IconButton icon={Glyph::Cross} label={strings.close} onclick={on_close} /> }
+                <IconButton icon={Glyph::Cross} label={strings.close} onclick={on_close} />
             </div>
-            <div class="subject__body" tabindex="0" role="group" aria-label={kind}>{ actions.program.unwrap_or_else(|| details.body.clone()) }</div>
+            <div class="subject__body" tabindex="0" role="group" aria-label={kind}>{ actions.program.unwrap_or_else(|| details.body.clone()) }{ props.children.clone() }</div>
             { actions.buttons }
         </section>
     }

@@ -10,11 +10,30 @@ use crate::{
 use playground_logic::{Subject, facts};
 use session::{
     model::Job,
-    view::{LaneEvent, WatchStatus},
+    view::{LaneEvent, WatchStatus, Watcher, WatcherSyncState},
 };
-use ui_base::{drawing::formatting::escape_key, labels::watch_key_label};
+use ui_base::{
+    drawing::{
+        formatting::escape_key,
+        glossary::{FieldTerm, render_glossary_term},
+    },
+    labels::watch_key_label,
+};
 
 const EVENTS_MAX: usize = 20;
+
+/// Renders etcd's name for the watcher's state on its member, and what that means now.
+fn render_progress(context: &Context<'_>, watcher: &Watcher, head: u64) -> Html {
+    let strings = context.words.watchers();
+    let name = (strings.state)(watcher.pace);
+    let name = match watcher.pace {
+        WatcherSyncState::Synced { .. } => render_glossary_term(FieldTerm::Synced, name),
+        WatcherSyncState::Unsynced => render_glossary_term(FieldTerm::Unsynced, name),
+        WatcherSyncState::Victim => render_glossary_term(FieldTerm::Victim, name),
+        WatcherSyncState::Unserved => html! { name },
+    };
+    html! { <p data-field="progress">{ name }{ " · " }{ (strings.progress)(watcher, head) }</p> }
+}
 
 pub(super) fn details(context: &Context<'_>, watch: &Subject, jobs: &[(Job, String)]) -> Details {
     let (session, strings) = (context.session, context.words.store());
@@ -69,7 +88,17 @@ pub(super) fn details(context: &Context<'_>, watch: &Subject, jobs: &[(Job, Stri
             (strings.watch_stuck)(&watch_key_label(&lane.watch), revision, newest),
         )
     });
-    let body = html! { <>{ state }{ behind }if !rows.is_empty() { { render_list(context.words.inspector().recent_events, rows, None) } }</> };
+    let watchers = session.watchers();
+    let mut own = watchers
+        .all
+        .iter()
+        .filter(|watcher| watcher.shell == lane.shell);
+    // A program can have several watches, which this list does not tell apart.
+    let progress = own
+        .next()
+        .filter(|_| own.next().is_none() && lane.status != WatchStatus::Ended)
+        .map(|watcher| render_progress(context, watcher, watchers.head));
+    let body = html! { <>{ state }{ behind }{ progress }if !rows.is_empty() { { render_list(context.words.inspector().recent_events, rows, None) } }</> };
     Details {
         name: watch_key_label(&lane.watch),
         label: None,

@@ -1,15 +1,12 @@
-//! The console's head: the title, the chips, the menu and the current filter.
+//! The console's head: the title, the chips and the current filter. The playground has a toolbar instead of a title.
 
 use yew::prelude::*;
 
-use super::{Change, Parts, Usage, chips::Chips, shells};
+use super::{Parts, chips::Chips};
 use crate::{
     i18n::TerminalStrings as _,
     keyboard,
-    terminal::{
-        enlarge::use_enlarge_button,
-        menu::{ConsoleMenu, render_menu},
-    },
+    terminal::{enlarge::use_enlarge_button, find::render_find_button},
 };
 
 /// Returns whether the console is enlarged, and its head.
@@ -23,10 +20,8 @@ pub(super) fn use_head(parts: Parts<'_>) -> (bool, Html) {
         change,
     } = parts;
     let (words, usage, own_shell) = (pane.words, props.usage, &scope.own_shell);
-    let (is_enlarged, enlarge_button) = use_enlarge_button(&pane.host, !usage.is_guided(), words);
-    let copy_status = use_state_eq(|| "");
+    let (is_enlarged, enlarge_button) = use_enlarge_button(words);
     let has_choice = !clients.choices.is_empty();
-    let closable = has_choice.then(|| (own_shell.as_str(), clients.name(own_shell)));
     let chips = Chips {
         pane,
         usage,
@@ -43,30 +38,22 @@ pub(super) fn use_head(parts: Parts<'_>) -> (bool, Html) {
         .job()
         .map(|(_, name)| name.clone())
         .or(alone.map(|shell| clients.name(shell)));
-    let menu = ConsoleMenu {
-        host: &pane.host,
-        strings: words,
-        items: html! { <>{ props.menu_items.clone() }{ shells::render_shell_items(pane, usage, closable) }{ props.last_menu_items.clone() }</> },
-        on_find: &change.reform(Change::Search),
-        copy_status: &copy_status,
-    };
     let is_playground = !usage.is_guided();
     let head = html! {
         <>
-            <div class="panel__head">
-                <h2 class={if is_playground || !chips.is_empty() { "unseen" } else { "panel__title" }}>{ words.console().region }</h2>
-                if is_playground {
-                    { props.tools.clone() }
-                    if usage == Usage::Workbench { { enlarge_button } }
-                } else {
+            if is_playground {
+                { keyboard::render_done_button(words) }
+                { chips.render() }
+            } else {
+                <div class="panel__head">
+                    <h2 class={if chips.is_empty() { "panel__title" } else { "unseen" }}>{ words.console().region }</h2>
                     { chips.render() }
                     <span class="grow" />
+                    { render_find_button(pane) }
                     { enlarge_button }
-                }
-                { render_menu(&menu) }
-                { keyboard::render_done_button(words) }
-            </div>
-            if is_playground { { chips.render() } }
+                    { keyboard::render_done_button(words) }
+                </div>
+            }
             if let Some(name) = filter { { chips.render_filter(&name) } }
         </>
     };

@@ -54,7 +54,7 @@ pub(super) fn use_input(
             } else {
                 <Prompt host={host.clone()} {words} shell={shell.name.clone()} kind={shell.kind} state={target.state} lease={shell.lease.clone()}
                     {next_entry} {memory} {field} past={scope.is_past && usage != Usage::Playground} offers_verbs={usage != Usage::Following}
-                    last_choice={props.last_choice.clone()} {endpoint_picker}
+                    {endpoint_picker}
                     interrupted_shell={target.interrupted_shell.clone()} client={has_choice.then(|| AttrValue::from(clients.name(&shell.name)))}
                     first_visit={shows_welcome} {on_enter} on_clear={move |()| redraw.force_update()} />
             }

@@ -12,6 +12,7 @@ mod input;
 mod output;
 mod prompt_target;
 mod scope;
+mod shell_items;
 mod shells;
 #[cfg(test)]
 mod tests;
@@ -21,6 +22,7 @@ mod what_if_editor;
 mod why_button;
 
 pub use clients::LessonClient;
+pub use shell_items::ShellItems;
 
 use std::{cell::RefCell, rc::Rc};
 
@@ -87,23 +89,12 @@ pub struct Props {
     /// Whether a guided screen has a place for explanations, and they give nothing away.
     #[prop_or_default]
     pub offers_why: bool,
-    /// The controls in the header.
-    #[prop_or_default]
-    pub tools: Html,
-    /// Further items of the console's menu.
-    #[prop_or_default]
-    pub menu_items: Html,
-    #[prop_or_default]
-    pub last_menu_items: Html,
     /// An entry of the screen's own, such as a scene's task. It follows what happened before its time.
     #[prop_or_default]
     pub introduction: Option<(Micros, Html)>,
     /// A remark on the present, below the last entry.
     #[prop_or_default]
     pub notice: Html,
-    /// The last choice below an empty prompt.
-    #[prop_or_default]
-    pub last_choice: Html,
 }
 
 /// Focuses the prompt for the first session only, so that later sessions don't steal the focus.
@@ -198,7 +189,7 @@ pub fn Console(props: &Props) -> Html {
     let (scroller, content) = (use_node_ref(), use_node_ref());
     let (view, change) = use_view(host);
     let on_find = change.reform(Change::Search);
-    keyboard::use_keyboard_tracking();
+    keyboard::use_keyboard_tracking(host);
     use_effect_with(host.session_id(), focus_prompt_on_startup);
 
     let scope = &Scope::new(host, words, usage, &view);

@@ -78,6 +78,7 @@ pub(super) fn use_view(host: &Host) -> (UseReducerHandle<View>, Callback<Change>
     let change = use_callback(view.dispatcher(), |change, view| view.dispatch(change));
     let perform = change.reform(|effect| match effect {
         Effect::FilterConsole(Some(shell)) => Change::ShowAlone(shell),
+        Effect::SearchConsole => Change::Search(true),
         _ => Change::Filter(None),
     });
     use_effect_owner(host, Some(Owner::Console), perform);

@@ -5,7 +5,6 @@ mod items;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-pub(crate) use items::SessionItems;
 use items::{CommonItems, render_shortcut_items};
 use ui_base::{
     command::LayoutCommand,
@@ -24,7 +23,8 @@ use ui_features::{
     share::{REPORT, ReportDialog, ShareButton, SharedView},
     tab::Tab,
 };
-use ui_host::{host::StableHost, snapshot_viewer};
+use ui_host::{PanelProps, follow::SharedSelection, host::StableHost, snapshot_viewer};
+use ui_terminal::terminal::{ShellItems, Usage};
 
 const MENU_ID: &str = "menu";
 
@@ -32,10 +32,12 @@ const MENU_ID: &str = "menu";
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Tools {
     None,
-    /// The playground's keyboard shortcuts.
-    Shortcuts,
-    /// The details of the cluster on which a lesson or a challenge runs.
-    Details,
+    /// Shells, and the keyboard shortcuts.
+    Playground,
+    /// Shells.
+    Tour,
+    /// Shells, and the playground's pictures of the cluster on which a lesson or a challenge runs.
+    Lesson,
 }
 
 #[derive(Properties)]
@@ -87,7 +89,7 @@ pub(super) fn Header(props: &Props) -> Html {
         let onclick = history::link_handler(Callback::from(move |_| {
             // An earlier release may have stored the Workbench's mode.
             Key::Mode.set(Mode::Learn.as_str());
-            host.dispatch(LayoutCommand::Unmaximize);
+            host.dispatch(LayoutCommand::ShowAll);
             screens::select_tab(&host, tab);
         }));
         let href = props
@@ -135,15 +137,24 @@ fn render_menu(props: &Props) -> Html {
         prefs.theme.opposite(),
     );
     let (strings, viewer_host, teaching_host) = (&words.menu, host.clone(), host.clone());
-    let [work_host, swap_host, details_host] = std::array::from_fn(|_| host.clone());
-    let show_details =
-        move |_| details_host.dispatch(LayoutCommand::ShowView("revisions".to_owned()));
+    let [work_host, swap_host] = std::array::from_fn(|_| host.clone());
+    let look_inside = host.on_click(LayoutCommand::ShowView("revisions".to_owned()));
+    let pane = PanelProps {
+        host: host.clone(),
+        words,
+        follow: SharedSelection::default(),
+    };
+    let usage = match props.tools {
+        Tools::Playground => Usage::Playground,
+        _ => Usage::Following,
+    };
     html! {
         <Menu id={MENU_ID} label={strings.menu}>
             <MenuItem act="lecture" note={(!props.is_presenting).then_some(strings.for_projector)} onclick={presentation::toggle_handler(host)}>
                 { if props.is_presenting { words.teaching().stop_presenting } else { words.teaching().present } }
             </MenuItem>
-            if props.tools == Tools::Details { <MenuItem act="details" onclick={show_details}>{ words.app.details }</MenuItem> }
+            if props.tools == Tools::Lesson { <MenuItem act="look-inside" onclick={look_inside}>{ words.app.look_inside }</MenuItem> }
+            if props.tools != Tools::None { <ShellItems {pane} {usage} /> }
             if props.has_tabs {
                 <MenuItem act="my-work" onclick={move |_| screens::open(&work_host, Screen::MyWork)}>{ words.my_work().title }</MenuItem>
             }
@@ -156,7 +167,7 @@ fn render_menu(props: &Props) -> Html {
             <MenuItem act="theme" is_checked={is_dark} note={if is_dark { strings.on } else { strings.off }}
                 onclick={props.on_prefs.reform(move |_| Prefs { theme, ..prefs })}>{ strings.dark_theme }</MenuItem>
             <CommonItems {prefs} on_prefs={&props.on_prefs} />
-            if props.tools == Tools::Shortcuts { { render_shortcut_items(prefs, &props.on_prefs) } }
+            if props.tools == Tools::Playground { <div class="desktop-only" role="none">{ render_shortcut_items(prefs, &props.on_prefs) }</div> }
             if props.swap_label.is_some() { <hr /> }
             if let Some(label) = props.swap_label {
                 <MenuItem act="swap" onclick={move |_| swap_host.swap_with_set_aside_session()}>{ label }</MenuItem>

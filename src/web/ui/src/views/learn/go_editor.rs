@@ -5,10 +5,7 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use ui_base::{
-    command::UiCommand,
-    components::{Button, IconButton},
-    drawing::icon::Glyph,
-    platform::browser,
+    command::UiCommand, components::IconButton, drawing::icon::Glyph, platform::browser,
 };
 use ui_features::{i18n::FeatureStrings as _, tab::Tab};
 use ui_host::{
@@ -24,6 +21,10 @@ pub(crate) fn set_open(host: &Host, open: bool) {
             program::DEFAULT_FILE_NAME,
             program::NEW_PROGRAM_TEMPLATE,
         );
+    }
+    if open {
+        // The inspector has the same place.
+        host.dispatch(UiCommand::Select(None));
     }
     host.dispatch(UiCommand::ShowEditor(open));
     host.notify_changed();
@@ -75,9 +76,6 @@ pub(super) fn render(pane: PanelProps) -> Html {
     html! {
         <section class="panel learn-editor" aria-label={strings.go_editor} tabindex="-1">
             <Program ..pane />
-            <div class="editor-return">
-                <Button icon={Glyph::Left} onclick={host.on_click(UiCommand::ShowProgramResult(false))}>{ strings.back_to_code }</Button>
-            </div>
             <IconButton icon={Glyph::Cross} label={strings.close_editor} onclick={move |_| set_open(&host, false)} />
         </section>
     }

@@ -1,15 +1,15 @@
 //! Every screen: the header, and below it the tour or the playground. The Lessons and Puzzles tabs
 //! are implemented in `ui_features`.
 
-mod details;
-mod details_menu;
 pub(super) mod go_editor;
+mod pictures;
 mod playground;
 mod playground_layout;
 mod preview;
 mod rehearsal;
 mod saved_layout;
 mod scenes;
+mod toolbar;
 mod tour;
 
 use std::{rc::Rc, sync::Arc};
@@ -23,7 +23,7 @@ pub(super) use saved_layout::use_saved_layout;
 use session::{PaneData, play::Player};
 use tour::Tour;
 use ui_base::{
-    command::{PanelId, UiCommand},
+    command::UiCommand,
     drawing::memo::AlwaysEqual,
     platform::{
         browser,
@@ -58,7 +58,9 @@ pub(crate) struct Props {
     pub(crate) stable_pane: PanelProps,
     pub(crate) prefs: Prefs,
     pub(crate) on_prefs: Callback<Prefs>,
-    /// The ARIA live regions and notices to render below the header.
+    /// They stand below the header, except in the playground.
+    pub(crate) notices: Html,
+    /// The ARIA live regions.
     pub(crate) children: Html,
 }
 
@@ -112,30 +114,22 @@ pub(crate) fn Learn(props: &Props) -> Html {
     });
     tour::use_enter_to_continue(host);
     let is_presenting = ui_features::presentation::is_on();
-    let stable = || props.stable_pane.clone();
+    let playground = || html! { <Playground pane={props.stable_pane.clone()} notices={props.notices.clone()} /> };
     let tour = tour.as_ref();
-    // A lesson's cluster can be shown in one of the playground's panels too.
-    let maximized = host
-        .ui()
-        .layout()
-        .maximized
-        .filter(|_| matches!(tab, Tab::Playground | Tab::Lessons));
-    let is_playground = tab == Tab::Playground || maximized.is_some();
-    let layout = match is_playground {
-        true => host
-            .ui()
-            .playground_layout_name(host.is_editor_open() && maximized.is_none()),
-        false => tab.as_str().to_owned(),
-    };
+    // A lesson's cluster can be shown in one of the playground's places too.
+    let is_alone =
+        host.ui().layout().alone.is_some() && matches!(tab, Tab::Playground | Tab::Lessons);
+    let is_playground = tab == Tab::Playground || is_alone;
     let tools = match tab {
-        _ if is_playground => Tools::Shortcuts,
-        Tab::Lessons if host.read(tab::is_lesson_session) => Tools::Details,
+        _ if is_playground => Tools::Playground,
+        Tab::Lessons if host.read(tab::is_lesson_session) => Tools::Lesson,
+        Tab::Tour => Tools::Tour,
         _ => Tools::None,
     };
-    let outlet_pane = stable();
+    let outlet_pane = props.stable_pane.clone();
     html! {
-        <div class="learn" ref={root} data-testid="learn" data-layout={layout} data-tab={if is_playground { Tab::Playground } else { tab }.as_str()}
-            data-maximized={maximized.map(PanelId::as_str)} data-picture={tour.map(Tour::main_picture_name)}
+        <div class="learn" ref={root} data-testid="learn" data-tab={if is_playground { Tab::Playground } else { tab }.as_str()}
+            data-alone={is_alone.then_some("true")} data-picture={tour.map(Tour::main_picture_name)}
             data-highlight={tour.map(Tour::highlighted_element_name)}>
             if is_playground {
                 // A skip link, so that keyboard users reach the prompt quickly.
@@ -147,11 +141,12 @@ pub(crate) fn Learn(props: &Props) -> Html {
                 { screens::lecture::render_navigation(pane).unwrap_or_default() }
             </Header>
             { props.children.clone() }
+            if !is_playground { { props.notices.clone() } }
             { tour.and_then(Tour::render_homework_bar) }
             if tab == Tab::Lessons {
                 { render_live(&props.stable_pane, move |pane| html! { <Outlet {pane} stable_pane={outlet_pane.clone()} is_hidden={is_playground} /> }) }
                 if is_playground {
-                    <Playground ..stable() />
+                    { playground() }
                 } else {
                     // For the documented test IDs.
                     <div hidden=true><super::time_bar::Facts host={StableHost(host.clone())} words={pane.words} /></div>
@@ -160,7 +155,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
                 { render_live(&props.stable_pane, move |pane| html! { <Puzzles {pane} name={name.clone()} /> }) }
             } else {
                 <PageTitle text={pane.words.page_title(&tour.map_or_else(|| pane.words.learn().playground.to_owned(), Tour::page_title))} />
-                { tour.map_or_else(|| html! { <Playground ..stable() /> }, |tour| render_tour(tour, &props.stable_pane)) }
+                { tour.map_or_else(playground, |tour| render_tour(tour, &props.stable_pane)) }
                 // `Outlet` has its own popover. The tour's leads to no lesson.
                 if host.is_startup_complete() && is_playground {
                     { screens::render_glossary(&props.stable_pane.host, pane.words) }

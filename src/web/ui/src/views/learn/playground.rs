@@ -1,18 +1,9 @@
-//! The playground's console, with its controls, the scene's task and remarks on the present.
+//! The playground's console, with the scene's task and remarks on the present.
 
 use yew::prelude::*;
 
-use super::{details_menu::render_details_menu, go_editor, scenes};
-use crate::views::{
-    header::SessionItems,
-    time_bar::{describe_undo, render_undo_buttons},
-};
-use ui_base::{
-    components::{Button, MenuItem, Size, Target, Variant},
-    drawing::prose::render_prose,
-    i18n::Strings,
-    platform::{announce::Announcement, browser},
-};
+use crate::views::time_bar::describe_undo;
+use ui_base::{drawing::prose::render_prose, i18n::Strings, platform::announce::Announcement};
 use ui_features::{
     i18n::FeatureStrings as _,
     presentation,
@@ -46,6 +37,8 @@ fn describe_present(host: &Host, words: &Strings) -> String {
         .all
         .iter()
         .find(|watcher| watcher.first > watchers.head + 1);
+    // While all members are down, the store lacks the writes that are only in their logs.
+    let future_watch = future_watch.filter(|_| host.cluster().leader.is_some());
     let warning =
         future_watch.map(|watcher| (words.learn().future_watch)(watcher.first, watchers.head));
     event
@@ -59,15 +52,9 @@ fn describe_present(host: &Host, words: &Strings) -> String {
 pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
     let (host, words, strings) = (&pane.host, pane.words, pane.words.learn());
     // The notice is computed again below, because the language may have changed.
-    let (session_id, scene, is_editing, ..) = use_host_value(host, move |host| {
-        let history = (host.can_undo(), host.can_redo(), host.is_startup_complete());
-        (
-            host.session_id(),
-            host.scene(),
-            host.is_editor_open(),
-            history,
-            describe_present(host, words),
-        )
+    let (session_id, scene, _) = use_host_value(host, move |host| {
+        let notice = describe_present(host, words);
+        (host.session_id(), host.scene(), notice)
     });
     let (is_workbench, is_guided) = use_host_value(host, |host| {
         (!host.is_learn_view(), host.read(Session::is_guided))
@@ -78,8 +65,6 @@ pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
     } else {
         Usage::Playground
     };
-    // An iframe keeps to the cluster of its page.
-    let can_replace = !(is_guided || is_workbench && browser::is_in_iframe());
     let (scene, notice) = (
         scene.map(words.scenes().scene),
         describe_present(host, words),
@@ -91,34 +76,15 @@ pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
     let introduction = introduction.or_else(|| {
         is_demo_start.then(|| (Micros::ZERO, html! { <div data-testid="demonstration-start">{ words.lecture().demo_start }</div> }))
     });
-    let start_over = scenes::reset_handler(host, None);
-    let toggle_editor = {
-        let host = host.clone();
-        Callback::from(move |_| go_editor::set_open(&host, !is_editing))
-    };
-    let editor_host = host.clone();
-    let open_editor = move |_| go_editor::set_open(&editor_host, true);
-    let tools = html! {
-        <>
-            <h1 class="unseen">{ scene.map_or(strings.playground, |[title, _]| title) }</h1>
-            if can_replace { { scenes::render_scenes_menu(pane) } }
-            { render_details_menu(pane) }
-            <span class="grow" />
-            <span class="phone-only"><Button variant={Variant::Quiet} size={Size::Small} title={strings.run_go} onclick={open_editor}>{ "Go" }</Button></span>
-            <span class="desktop-only">{ render_undo_buttons(host, words) }</span>
-            if can_replace { <Button variant={Variant::Quiet} size={Size::Small} onclick={start_over}>{ strings.start_over }</Button> }
-            <Announcement text={Some(notice.clone()).filter(|notice| !notice.is_empty()).or(scene.map(|[_, task]| task.replace('`', ""))).unwrap_or_default()} />
-        </>
-    };
-    let last_choice = html! {
-        <button type="button" class="chip" data-act="go-editor" title={strings.run_go} aria-expanded={is_editing.to_string()} onclick={&toggle_editor}>
-            <span>{ "go" }</span>{ " " }<small>{ strings.go_note }</small>
-        </button>
-    };
-    let menu_items = html! { <MenuItem is_checked={is_editing} target={Target::Close("shell-menu")} onclick={toggle_editor}>{ strings.go_editor }</MenuItem> };
-    let last_menu_items = html! { <SessionItems host={host.clone()} {words} /> };
+    let announcement = Some(notice.clone())
+        .filter(|notice| !notice.is_empty())
+        .or(scene.map(|[_, task]| task.replace('`', "")));
     let notice = html! { if !notice.is_empty() { <p class="console__notice" data-testid="playground-note">{ notice }</p> } };
     html! {
-        <Console key={session_id} pane={pane.clone()} {usage} {tools} {menu_items} {last_menu_items} {introduction} {notice} {last_choice} />
+        <>
+            <h1 key="title" class="unseen">{ scene.map_or(strings.playground, |[title, _]| title) }</h1>
+            <Console key={session_id} pane={pane.clone()} {usage} {introduction} {notice} />
+            <Announcement key="announcement" text={announcement.unwrap_or_default()} />
+        </>
     }
 }

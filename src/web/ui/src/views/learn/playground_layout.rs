@@ -1,117 +1,157 @@
-//! Arranges the playground: the console on the left, and the store above the cluster on the right. An
-//! open Go editor takes the left, and moves the console below one picture.
-//! `style/playground.css` places the panels by the view's `data-layout`.
+//! Puts the playground's panels into the places that `ui_state::frame` gives them.
 
 use yew::prelude::*;
 
 use super::{
-    details::Details, go_editor, playground::PlaygroundConsole, rehearsal::RehearsalPlan,
-    scenes::SceneCards,
+    go_editor,
+    pictures::{Picture, use_tabs},
+    playground::PlaygroundConsole,
+    rehearsal::RehearsalPlan,
+    toolbar::{Toolbar, render_show_all_button},
 };
 use crate::views::{
     effects::use_playground_effects,
+    frame::{
+        splitters::{render_splitter, use_splitters},
+        use_frame, use_window_size,
+    },
     shortcuts_dialog::render_shortcuts_dialog,
-    splitters::{render_splitter, use_splitters},
     time_bar::TimeBar,
 };
-use ui_base::command::{InspectorTab, Layout, PanelId, SidePanel, Splitter};
+use playground_logic::Subject;
+use ui_base::command::{
+    Alone, PictureTab, Splitter,
+    frame::{Contents, Place, arrange},
+};
 use ui_cluster::{
-    checks::Rules,
+    checks::{NewClusterDialog, RulesNotice},
     cluster::{ClusterPicture, LessonOptions},
-    log::{Log, LogPlace},
+    decisions::Decisions,
 };
 use ui_features::presentation;
 use ui_host::{
     PanelProps,
-    host::{RestoreStatus, SessionOrigin, use_host_value},
-    trace_bar::trace_bar,
+    host::{Host, Session, SessionOrigin, use_host_value},
 };
-use ui_store::store::{Store, heap::LeaseHeap, inspector::Inspector};
+use ui_store::store::inspector::Inspector;
 use ui_terminal::explanations::ExplanationPanel;
 
-/// Its host must be one that never changes, because each panel subscribes by itself.
+fn read_contents(host: &Host) -> Contents {
+    let mut layout = host.ui().layout();
+    if layout.tab == PictureTab::Redis && !host.read(Session::has_redis) {
+        layout.tab = PictureTab::Store;
+    }
+    Contents {
+        layout,
+        has_editor: layout
+            .alone
+            .map_or(host.is_editor_open(), |alone| alone == Alone::Editor),
+        has_inspector: false,
+        has_explanation: host.ui().explanation().is_some(),
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    /// Its host must be one that never changes, because each panel subscribes by itself.
+    pub pane: PanelProps,
+    pub notices: Html,
+}
+
 #[component]
-pub(super) fn Playground(pane: &PanelProps) -> Html {
-    let (is_editor_open, offers_scenes, layout, is_complete) = use_host_value(&pane.host, |host| {
-        // The stored session may well have keys.
-        let is_restoring = matches!(host.restore_status(), RestoreStatus::Restoring { .. });
-        let mut layout = host.ui().layout();
-        // The logs puzzle a newcomer, and suit a lecture. On a projector, a larger cluster needs their room.
-        let offers_logs = match presentation::is_on() {
-            true => host.cluster().members.len() <= 3,
-            false => layout.shows_messages || layout.maximized.is_some(),
-        };
-        if !offers_logs {
-            layout.side.get_or_insert(SidePanel::Closed);
-        }
+pub(super) fn Playground(Props { pane, notices }: &Props) -> Html {
+    let (contents, is_presenting, is_complete, is_rehearsal) = use_host_value(&pane.host, |host| {
         (
-            layout
-                .maximized
-                .map_or(host.is_editor_open(), |panel| panel == PanelId::Editor),
-            !is_restoring && !presentation::is_on() && host.is_learn_view(),
-            layout,
+            read_contents(host),
+            presentation::is_on(),
             host.is_startup_complete(),
+            host.origin() == SessionOrigin::DatabaseCopy,
         )
     });
-    let is_rehearsal = use_host_value(&pane.host, |host| {
-        host.origin() == SessionOrigin::DatabaseCopy
-    });
+    let (subject, layout) = (pane.follow.subject.clone(), contents.layout);
+    let contents = Contents {
+        has_inspector: subject.is_some(),
+        ..contents
+    };
+    let frame = arrange(contents, use_window_size(is_presenting));
     use_playground_effects(&pane.host);
     let splitters = use_splitters(&pane.host, pane.words);
-    let left_edge = match is_editor_open {
-        true => Splitter::Editor,
-        false => Splitter::Console,
+    let seam = |splitter| (Place::Seam(splitter), render_splitter(&splitters, splitter));
+    let tabs = use_tabs(pane, frame.tab, frame.has_cluster_tab);
+    // What is shown alone needs no picture behind it.
+    let has_pictures = !matches!(layout.alone, Some(Alone::Console | Alone::Editor));
+    // Notices take the console's older part, so that they move no place.
+    let notices =
+        html! { <>{ notices.clone() }if is_complete { <RulesNotice ..pane.clone() /> }</> };
+    let (above_console, above_frame) = match layout.alone {
+        None => (notices, Html::default()),
+        Some(_) => (Html::default(), notices),
     };
-    let side = render_side(pane.clone(), layout);
+    let panels = vec![
+        (
+            Place::Toolbar,
+            html! { <Toolbar pane={pane.clone()} is_code_in_view={frame.area(Place::Editor).is_some()} /> },
+        ),
+        (
+            Place::Editor,
+            html! { if contents.has_editor { { go_editor::render(pane.clone()) } } },
+        ),
+        (
+            Place::Inspector,
+            subject
+                .map(|subject| render_inspector(pane, subject))
+                .unwrap_or_default(),
+        ),
+        (
+            Place::Console,
+            html! { <>{ above_console }if is_rehearsal { <RehearsalPlan ..pane.clone() /> }<PlaygroundConsole ..pane.clone() /></> },
+        ),
+        seam(if contents.has_editor {
+            Splitter::Editor
+        } else {
+            Splitter::Console
+        }),
+        (
+            Place::Tabs,
+            html! { <>{ tabs }if layout.alone.is_some() && has_pictures { { render_show_all_button(pane) } }</> },
+        ),
+        (
+            Place::Picture,
+            html! { if has_pictures { <Picture pane={pane.clone()} tab={frame.tab} /> } },
+        ),
+        seam(Splitter::Store),
+        (
+            Place::Cluster,
+            html! {
+                if has_pictures {
+                    <ClusterPicture pane={pane.clone()} staging={None::<LessonOptions>} is_playground=true shows_protocol={layout.shows_messages} />
+                }
+            },
+        ),
+        (Place::TimeBar, html! { <TimeBar pane={pane.clone()} /> }),
+        (
+            Place::Explanation,
+            html! { <ExplanationPanel ..pane.clone() /> },
+        ),
+    ];
+    let frame = use_frame(pane, &frame, panels);
     html! {
         <>
-            if is_complete { <Rules ..pane.clone() />{ render_shortcuts_dialog(pane.words) } }
-            <main data-messages={layout.shows_messages.to_string()} data-side={(side.is_some() || layout.maximized.is_some()).to_string()}>
-                <div class="learn-console">
-                    if is_rehearsal { <RehearsalPlan ..pane.clone() /> }
-                    <PlaygroundConsole ..pane.clone() />
-                    if layout.tab.is_none() { { trace_bar(pane) } }
-                </div>
-                if is_editor_open { { go_editor::render(pane.clone()) } }
-                { render_splitter(&splitters, left_edge) }
-                if let Some(tab) = layout.tab {
-                    <Details pane={pane.clone()} {tab} />
-                } else {
-                    <Store pane={pane.clone()} is_playground=true>
-                        if offers_scenes { <SceneCards ..pane.clone() /> }
-                    </Store>
-                }
-                { render_splitter(&splitters, Splitter::Store) }
-                <ClusterPicture pane={pane.clone()} staging={None::<LessonOptions>} is_playground={!layout.shows_messages} shows_protocol={layout.shows_messages} />
-                // Without a placeholder, Yew would replace the panels before it.
-                { side.unwrap_or_default() }
-                <TimeBar pane={pane.clone()} />
-                <ExplanationPanel ..pane.clone() />
-            </main>
+            if is_complete { <NewClusterDialog ..pane.clone() />{ render_shortcuts_dialog(pane.words) } }
+            { above_frame }
+            { frame }
         </>
     }
 }
 
-/// Renders what stands beside the cluster. Two tabs of the details have an inspector of their own.
-fn render_side(pane: PanelProps, layout: Layout) -> Option<Html> {
-    let has_inspector = matches!(
-        layout.tab,
-        Some(InspectorTab::Revisions | InspectorTab::Leases)
-    );
-    let subject = pane.host.ui().details().cloned();
-    if let Some(subject) = subject.filter(|_| !has_inspector && layout.maximized.is_none()) {
-        let on_select = pane.follow.select.clone();
-        return Some(
-            html! { <div class="panel learn-inspector"><Inspector {pane} {subject} {on_select} has_actions=true /></div> },
-        );
+fn render_inspector(pane: &PanelProps, subject: Subject) -> Html {
+    let decisions = match subject {
+        Subject::Member(member) => html! { <Decisions pane={pane.clone()} {member} /> },
+        _ => Html::default(),
+    };
+    html! {
+        <div class="panel">
+            <Inspector pane={pane.clone()} {subject} on_select={&pane.follow.select} has_actions=true>{ decisions }</Inspector>
+        </div>
     }
-    Some(match layout.side.unwrap_or(SidePanel::Logs) {
-        SidePanel::Heap if layout.tab != Some(InspectorTab::Leases) => {
-            html! { <LeaseHeap {pane} leases_min=0 can_close=true /> }
-        }
-        SidePanel::Closed => return None,
-        _ => {
-            html! { <Log {pane} place={if layout.shows_messages { LogPlace::Protocol } else { LogPlace::Playground }} /> }
-        }
-    })
 }

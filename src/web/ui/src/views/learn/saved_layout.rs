@@ -4,7 +4,7 @@ use gloo::events::EventListener;
 use yew::prelude::*;
 
 use ui_base::{
-    command::{EdgePositions, InspectorTab, LayoutCommand, SidePanel, UiCommand},
+    command::{EdgePositions, LayoutCommand, PictureTab, UiCommand},
     platform::{
         browser,
         route::{Mode, Param, Route, Screen},
@@ -22,7 +22,7 @@ fn show_view_in_url(host: &Host) {
     match Route::current().get(Param::View).as_deref() {
         None => {}
         Some("story") if screens::current(host) == Screen::Start => {
-            host.dispatch(LayoutCommand::Unmaximize);
+            host.dispatch(LayoutCommand::ShowAll);
             screens::open(host, Screen::Catalog);
         }
         Some(view) => host.dispatch(LayoutCommand::ShowView(view.to_owned())),
@@ -33,9 +33,9 @@ fn show_view_in_url(host: &Host) {
 fn restore_for_session(host: &Host) {
     let is_workbench = host.playground_mode() == Mode::Workbench;
     let saved = host.panel_state(TAB_STATE_KEY);
-    let tab = InspectorTab::ALL.into_iter().find(|tab| tab.id() == saved);
+    let tab = PictureTab::from_id(&saved);
     let redis = (is_workbench && saved.is_empty() && host.read(Session::has_redis))
-        .then_some(InspectorTab::Redis);
+        .then_some(PictureTab::Redis);
     let messages = host
         .panel_state(MESSAGES_STATE_KEY)
         .parse()
@@ -59,9 +59,6 @@ pub(crate) fn use_saved_layout(host: &Host) {
         host.dispatch(UiCommand::SetEdges(EdgePositions::from_storage_string(
             &Key::PanelSizes.text(),
         )));
-        if Key::ClosedLogs.get().is_some_and(|value| !value.is_empty()) {
-            host.dispatch(LayoutCommand::ShowSide(SidePanel::Closed));
-        }
     });
     let restored = use_memo((host.session_id(), host.playground_mode()), |_| {
         restore_for_session(host);
@@ -70,20 +67,10 @@ pub(crate) fn use_saved_layout(host: &Host) {
     let layout = host.ui().layout();
     let earlier = restored.replace(layout);
     if layout.tab != earlier.tab {
-        host.set_panel_state(
-            TAB_STATE_KEY,
-            layout.tab.map_or("closed", InspectorTab::id).to_owned(),
-        );
+        host.set_panel_state(TAB_STATE_KEY, layout.tab.id().to_owned());
     }
     if layout.shows_messages != earlier.shows_messages {
         host.set_panel_state(MESSAGES_STATE_KEY, layout.shows_messages.to_string());
-    }
-    if layout.side != earlier.side {
-        Key::ClosedLogs.set(if layout.side == Some(SidePanel::Closed) {
-            "1"
-        } else {
-            ""
-        });
     }
     let host = host.clone();
     use_effect_with((), move |()| {

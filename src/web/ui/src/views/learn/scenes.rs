@@ -1,4 +1,4 @@
-//! The playground's scene cards, and its Scenes menu, which also starts an empty cluster.
+//! The playground's scene cards, and its Scenes menu, which also leads to a new cluster.
 
 use yew::prelude::*;
 
@@ -8,39 +8,28 @@ use ui_base::{
     drawing::icon::{Glyph, icon},
     platform::route::{Mode, Param, Route, Screen, history},
 };
-use ui_features::{
-    i18n::FeatureStrings as _,
-    screens::{self, thumbnail::Thumbnail},
-    tab::Tab,
-};
+use ui_cluster::checks::SETTINGS_DIALOG_ID;
+use ui_features::{i18n::FeatureStrings as _, screens::thumbnail::Thumbnail, tab::Tab};
 use ui_host::{PanelProps, host::Host};
 
 const MENU_ID: &str = "scenes-menu";
-const CLUSTER_SIZES: [usize; 2] = [3, 5];
 
-/// Returns the settings of a new cluster with the current etcd release and, by default, the current size.
-fn new_config(host: &Host, members: Option<usize>) -> sim::Config {
+/// Returns the settings of a new cluster with the current etcd release and size.
+fn new_config(host: &Host) -> sim::Config {
     let current = host.read(|session| session.world().config().clone());
     let settings = format!(
         "release={} members={}",
         current.flags.release.name(),
-        members.unwrap_or(host.cluster().voters)
+        host.cluster().voters
     );
     session::script::parse_config(&settings).unwrap_or(current)
 }
 
-/// Returns a click handler that switches to another cluster, and shows it in the playground.
-fn switch_handler(host: &Host, switch: impl Fn(&Host) + 'static) -> Callback<MouseEvent> {
+fn open_scene_handler(host: &Host, scene: PlaygroundScene) -> Callback<MouseEvent> {
     let host = host.clone();
     Callback::from(move |_| {
-        switch(&host);
+        host.open_scene(scene, new_config(&host));
         Tab::Playground.select(&host);
-    })
-}
-
-fn open_scene_handler(host: &Host, scene: PlaygroundScene) -> Callback<MouseEvent> {
-    switch_handler(host, move |host| {
-        host.open_scene(scene, new_config(host, None));
     })
 }
 
@@ -69,13 +58,6 @@ pub(super) fn SceneCards(pane: &PanelProps) -> Html {
     }
 }
 
-/// Returns a click handler that starts an empty cluster, by default of the current size.
-pub(super) fn reset_handler(host: &Host, members: Option<usize>) -> Callback<MouseEvent> {
-    switch_handler(host, move |host| {
-        host.reset_cluster(new_config(host, members));
-    })
-}
-
 pub(super) fn render_scenes_menu(pane: &PanelProps) -> Html {
     let (strings, host) = (pane.words.scenes(), &pane.host);
     let scene = |scene: PlaygroundScene| {
@@ -88,9 +70,6 @@ pub(super) fn render_scenes_menu(pane: &PanelProps) -> Html {
         });
         html! { <MenuItem target={Target::Route(route.to_string())} onclick={history::link_handler(open)}>{ (strings.scene)(scene)[0] }</MenuItem> }
     };
-    let empty = |members| html! { <MenuItem onclick={reset_handler(host, Some(members))}>{ (strings.empty_cluster)(members) }</MenuItem> };
-    let work_host = host.clone();
-    let open_work = move |_| screens::open(&work_host, Screen::MyWork);
     html! {
         <span class="anchored-menu">
             <Button variant={Variant::Quiet} size={Size::Small} act="scenes" target={Target::Menu(MENU_ID)} onclick={anchor_menu}>{ strings.menu }{ icon(Glyph::Down) }</Button>
@@ -98,8 +77,7 @@ pub(super) fn render_scenes_menu(pane: &PanelProps) -> Html {
                 if host.is_startup_complete() {
                     { for PlaygroundScene::ALL.map(scene) }
                     <hr />
-                    { for CLUSTER_SIZES.map(empty) }
-                    <MenuItem onclick={open_work}>{ strings.saved_sessions }</MenuItem>
+                    <MenuItem act="new-cluster" target={Target::Dialog(SETTINGS_DIALOG_ID)}>{ strings.new_cluster }</MenuItem>
                 }
             </Menu>
         </span>

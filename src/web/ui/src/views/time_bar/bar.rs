@@ -1,5 +1,4 @@
-//! The playground's time bar: playback, the time label, the rewind slider and *Skip*, in one row. On a phone, it
-//! also has *Undo*, and chooses which picture is shown.
+//! The playground's time bar: playback, the time label, the rewind slider and *Skip*, in one row.
 
 use yew::prelude::*;
 
@@ -7,20 +6,17 @@ use super::{
     facts::Facts,
     on_click,
     playback::{render_play_button, render_step_buttons},
-    render_undo_buttons,
     skip::{find_skip_target, render_skip_button},
     slider::{Slider, describe_moment},
 };
 use crate::{
     i18n::LayoutStrings as _,
-    views::marks::{Kind, Mark, find_command_marks},
+    views::marks::{Mark, find_command_marks},
 };
-use lesson::Picture;
 use playground_logic::upcoming::Upcoming;
 use session::{PaneData, view::Health};
 use ui_base::{
-    command::{PhonePicture, UiCommand},
-    components::{Button, Field, Segmented, Size},
+    components::{Button, Field, Size},
     platform::{focus, route::Mode},
 };
 use ui_features::{i18n::FeatureStrings as _, time_label::TimeLabel};
@@ -91,13 +87,11 @@ pub(crate) fn TimeBar(props: &Props) -> Html {
         ),
         |_| find_command_marks(host, words),
     );
-    let picture_switch = use_picture_switch(pane, &marks, is_plain);
     let (cluster, health, is_past) = (host.cluster(), shown.health, shown.past.is_some());
     let summary = (words.status().cluster)(&health, &|index| cluster.member_name(index).to_owned());
     html! {
         <div class="time-bar" role="region" aria-label={words.bar.time} data-testid="status"
             data-past={is_past.to_string()}>
-            <span class="phone-only">{ picture_switch }</span>
             { render_play_button(host, words) }
             { render_step_buttons(host, words) }
             if is_past { { render_moment(pane, &marks) } } else {
@@ -113,39 +107,9 @@ pub(crate) fn TimeBar(props: &Props) -> Html {
                 </div>
                 { render_skip_button(host, shown.skip_target, words) }
             </div>
-            if !host.read(Session::is_guided) { <span class="phone-only">{ render_undo_buttons(host, words) }</span> }
             <div class="unseen"><Facts host={StableHost(host.clone())} {words} /></div>
         </div>
     }
-}
-
-/// Renders the control that chooses the picture which a phone shows. Until the user has chosen, the
-/// picture follows the latest write or fault.
-#[hook]
-fn use_picture_switch(pane: &PanelProps, marks: &[Mark], is_plain: bool) -> Html {
-    let (host, strings) = (&pane.host, pane.words.pictures());
-    // A write's mark is a little after its commit, and the bar does not render again just for that.
-    let has_passed = |mark: &Mark| mark.time <= host.now() || !host.read(Session::is_in_past);
-    let latest = marks
-        .iter()
-        .rfind(|mark| has_passed(mark) && mark.kind != Kind::Election);
-    let suggested = match !is_plain || latest.is_some_and(|mark| mark.kind == Kind::Fault) {
-        true => PhonePicture::Cluster,
-        false => PhonePicture::Store,
-    };
-    let [suggesting, choosing] = std::array::from_fn(|_| host.clone());
-    use_effect_with(suggested, move |picture| {
-        suggesting.dispatch(UiCommand::SuggestPicture(*picture));
-    });
-    let shown = use_host_value(host, |host| host.ui().layout().picture());
-    let onselect = Callback::from(move |index: usize| {
-        choosing.dispatch(UiCommand::ChoosePicture(
-            PhonePicture::ALL.get(index).copied(),
-        ));
-    });
-    let options =
-        [Picture::Store, Picture::Cluster].map(|picture| (strings.title)(picture).to_owned());
-    html! { <Segmented label={strings.tabs} selected={shown as usize} {onselect} options={Vec::from(options)} /> }
 }
 
 fn render_moment(pane: &PanelProps, marks: &[Mark]) -> Html {

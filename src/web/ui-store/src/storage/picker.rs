@@ -1,4 +1,4 @@
-//! The dropdown that selects which member's store an inspector tab shows.
+//! The dropdown that selects which member's store the Storage tab shows.
 
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -7,7 +7,7 @@ use crate::i18n::StoreStrings as _;
 use ui_base::{components::Field, i18n::Strings};
 
 /// Renders a dropdown of member names. `on_select` receives the index of the selected member.
-pub fn render_member_picker(
+pub(super) fn render_member_picker(
     strings: &'static Strings,
     names: &[AttrValue],
     selected: usize,

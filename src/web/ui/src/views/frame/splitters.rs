@@ -1,7 +1,7 @@
 //! The splitters between panels, following the ARIA window splitter pattern. Dragging or the arrow
 //! keys resize a panel, and a double click or Delete resets its size.
 //!
-//! A size is a fraction of the parent container. The style sheets read it from a CSS custom property
+//! A position is a fraction of the frame. The places' areas read it from a CSS custom property
 //! on the root element, so a drag renders no component until it ends and reports the size to `UiState`.
 
 use std::{cell::Cell, rc::Rc};
@@ -25,7 +25,7 @@ const MIN_PANEL_SIZE: f64 = 50.0;
 const MAX_PANEL_SIZE: f64 = 850.0;
 
 /// Sets the size properties of all panels.
-pub fn show_edges(edges: &EdgePositions) {
+pub(in crate::views) fn show_edges(edges: &EdgePositions) {
     for property in Splitter::ALL.map(Splitter::css_property) {
         set_size_property(&property, edges.get(&property).map(f64::from));
     }
@@ -50,7 +50,7 @@ fn set_size_property(property: &str, size: Option<f64>) {
 
 /// The measurements taken when the user starts to drag a splitter.
 #[derive(Clone, Copy, Debug)]
-pub struct DragStart {
+struct DragStart {
     /// The pointer's coordinate along the drag axis when it was pressed, in pixels.
     pointer_start: f64,
     /// The panel's size when the drag started, in thousandths of the container.
@@ -59,40 +59,29 @@ pub struct DragStart {
     container_px: f64,
 }
 
-/// Measures the panel that a splitter resizes. Returns the panel's size in thousandths of its
-/// container, and the container's size in pixels.
+/// Returns a splitter's position in thousandths of the frame, and the frame's size in pixels.
 fn measure_panel(element: &Element, is_vertical: bool) -> Option<(f64, f64)> {
-    let panel = element.previous_element_sibling()?;
-    // A wrapper element has no width of its own, so measure its first child instead.
-    let first = panel.first_element_child();
-    let panel = first.filter(|_| panel.client_width() == 0).unwrap_or(panel);
-    let (panel_extent, parent_extent) = (
-        panel.get_bounding_client_rect(),
-        element.parent_element()?.get_bounding_client_rect(),
-    );
-    let (panel_extent, parent_extent) = if is_vertical {
-        (panel_extent.width(), parent_extent.width())
-    } else {
-        (panel_extent.height(), parent_extent.height())
+    let own = element.get_bounding_client_rect();
+    let frame = element.closest(".frame").ok()??.get_bounding_client_rect();
+    let (position, extent) = match is_vertical {
+        true => (own.left() - frame.left(), frame.width()),
+        false => (own.top() - frame.top(), frame.height()),
     };
-    Some((
-        panel_extent * 1_000.0 / parent_extent.max(1.0),
-        parent_extent,
-    ))
+    Some((position * 1_000.0 / extent.max(1.0), extent))
 }
 
 /// The state that all splitters share, with their event handlers.
 #[derive(Clone)]
-pub struct Splitters {
+pub(in crate::views) struct Splitters {
     host: Host,
     /// The drag in progress, if any.
-    pub drag_start: Rc<Cell<Option<DragStart>>>,
-    pub strings: &'static Strings,
+    drag_start: Rc<Cell<Option<DragStart>>>,
+    strings: &'static Strings,
 }
 
 /// Returns the state for the splitters of one screen.
 #[hook]
-pub fn use_splitters(host: &Host, strings: &'static Strings) -> Splitters {
+pub(in crate::views) fn use_splitters(host: &Host, strings: &'static Strings) -> Splitters {
     Splitters {
         host: host.clone(),
         drag_start: use_memo((), |()| Cell::default()),
@@ -199,7 +188,7 @@ fn pointer_position(event: &PointerEvent, is_vertical: bool) -> f64 {
     })
 }
 
-pub fn render_splitter(splitters: &Splitters, splitter: Splitter) -> Html {
+pub(in crate::views) fn render_splitter(splitters: &Splitters, splitter: Splitter) -> Html {
     let [press, drag, release, reset, key, focus] = std::array::from_fn(|_| splitters.clone());
     let is_vertical = splitter != Splitter::Store;
     let strings = &splitters.strings.app;

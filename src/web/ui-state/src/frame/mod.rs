@@ -1,0 +1,109 @@
+//! Decides where each panel stands, from what is open and from the window's size.
+//!
+//! A panel's content is no input, so it can move nothing. The places cover the frame without overlapping, and each
+//! has at least [`Place::minimum`]. `src/web/ui/src/views/frame` draws the result.
+
+mod geometry;
+mod playground;
+
+pub use geometry::{Area, Rect, Size};
+pub use playground::{Contents, arrange};
+
+use crate::{layout::PictureTab, targets::Splitter};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Place {
+    Toolbar,
+    Editor,
+    Inspector,
+    Console,
+    Tabs,
+    /// The picture of the selected tab.
+    Picture,
+    Cluster,
+    TimeBar,
+    /// *Why?* or *What if…*.
+    Explanation,
+    /// The gap between two places, which the user can drag.
+    Seam(Splitter),
+}
+
+impl Place {
+    /// Returns the least size in which the panel is usable. As a tab, the cluster has the picture's.
+    pub const fn minimum(self) -> Size {
+        match self {
+            Self::Toolbar => Size::new(300, 32),
+            Self::Editor => Size::new(300, 180),
+            Self::Inspector => Size::new(240, 150),
+            Self::Console => Size::new(300, 112),
+            Self::Tabs => Size::new(240, 32),
+            Self::Picture => Size::new(240, 120),
+            Self::Cluster => Size::new(440, 170),
+            Self::TimeBar => Size::new(320, 40),
+            Self::Explanation => Size::new(240, 200),
+            Self::Seam(_) => Size::new(GAP, GAP),
+        }
+    }
+
+    /// Returns the value of `data-place`.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Toolbar => "toolbar",
+            Self::Editor => "editor",
+            Self::Inspector => "inspector",
+            Self::Console => "console",
+            Self::Tabs => "tabs",
+            Self::Picture => "picture",
+            Self::Cluster => "cluster",
+            Self::TimeBar => "time",
+            Self::Explanation => "explanation",
+            Self::Seam(Splitter::Console | Splitter::Editor) => "column-seam",
+            Self::Seam(Splitter::Store) => "row-seam",
+        }
+    }
+}
+
+/// The width of the gap between two panels.
+pub const GAP: i32 = 8;
+
+/// A panel that lies over the lower part of a narrow window, and can be pulled up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Sheet {
+    pub place: Place,
+    pub is_raised: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Frame {
+    /// The places that are in view. The others are covered, or not open.
+    pub places: Vec<(Place, Area)>,
+    /// The room on each side. Without it, the panels reach the window's edges.
+    pub margin: i32,
+    /// The height below which the page scrolls, as it does when it is zoomed to 400%.
+    pub least_height: i32,
+    /// The selected tab. It is the cluster's only if `has_cluster_tab`.
+    pub tab: PictureTab,
+    /// Whether the cluster has no room of its own, and shares the upper picture's.
+    pub has_cluster_tab: bool,
+    pub sheet: Option<Sheet>,
+    /// Whether the frame fills the room above an on-screen keyboard.
+    pub is_above_keyboard: bool,
+}
+
+impl Frame {
+    /// The most room that the header and the bottom margin take.
+    const OUTER_HEIGHT: i32 = 54;
+
+    /// Returns the frame's size in a window.
+    pub fn size(&self, window: Size) -> Size {
+        Size::new(
+            window.width - 2 * self.margin,
+            self.least_height.max(window.height - Self::OUTER_HEIGHT),
+        )
+    }
+
+    pub fn area(&self, place: Place) -> Option<&Area> {
+        let found = self.places.iter().find(|(own, _)| *own == place);
+        found.map(|(_, area)| area)
+    }
+}

@@ -1,0 +1,344 @@
+//! The playground's arrangement.
+//!
+//! A wide window has the console on the left, and the tabs, their picture, the cluster and the time bar on the
+//! right. A narrow one has the pictures above the console. If two pictures do not fit, the cluster becomes a tab.
+
+use super::{Area, Frame, GAP, Place, Sheet, Size, geometry::Divider};
+use crate::{
+    edges::EdgePositions,
+    layout::{Alone, Layout, PictureTab, Typing},
+    targets::Splitter,
+};
+
+/// The widths from which a window is no phone, and no tablet. The style sheets have the same breakpoints.
+const TABLET_WIDTH: i32 = 720;
+const LAPTOP_WIDTH: i32 = 1_000;
+/// The width from which a window on its side has two columns.
+const TWO_COLUMNS_WIDTH: i32 = 560;
+/// The width from which the right column has room for all of the time bar's controls.
+const ROOMY_TIME_BAR_WIDTH: i32 = 560;
+const MARGIN: i32 = 16;
+
+/// What the playground has open.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Contents {
+    pub layout: Layout,
+    pub has_editor: bool,
+    pub has_inspector: bool,
+    pub has_explanation: bool,
+}
+
+pub fn arrange(contents: Contents, window: Size) -> Frame {
+    let Size { width, height } = window;
+    let typing = contents.layout.typing.filter(|_| width < LAPTOP_WIDTH);
+    let has_two_columns = width >= LAPTOP_WIDTH
+        || (width >= TWO_COLUMNS_WIDTH && width > height)
+        || (width >= TABLET_WIDTH && contents.has_editor);
+    let least_height = match (typing, contents.layout.alone) {
+        (Some(_), _) => 0,
+        (None, None) if !has_two_columns => PICTURE_HEIGHT + LOWER_HEIGHT,
+        (None, _) => PICTURE_HEIGHT + height_of(Place::TimeBar),
+    };
+    let frame = Frame {
+        places: Vec::new(),
+        margin: if width < TABLET_WIDTH || typing.is_some() {
+            0
+        } else {
+            MARGIN
+        },
+        least_height,
+        tab: contents.layout.tab,
+        has_cluster_tab: true,
+        sheet: None,
+        is_above_keyboard: typing.is_some(),
+    };
+    let mut arranger = Arranger {
+        size: frame.size(window),
+        frame,
+        contents,
+    };
+    match (typing, contents.layout.alone) {
+        (Some(Typing::Code), _) => arranger.put(Place::Editor, Area::WHOLE),
+        (Some(Typing::Command), _) => arranger.above_keyboard(has_two_columns),
+        (None, Some(alone)) => arranger.alone(alone, has_two_columns),
+        (None, None) if has_two_columns => arranger.two_columns(),
+        (None, None) => arranger.one_column(),
+    }
+    arranger.frame
+}
+
+const fn width_of(place: Place) -> i32 {
+    place.minimum().width
+}
+
+const fn height_of(place: Place) -> i32 {
+    place.minimum().height
+}
+
+/// The least height of the tabs with their picture.
+const PICTURE_HEIGHT: i32 = height_of(Place::Tabs) + height_of(Place::Picture);
+
+/// The least height of what a single column has below its pictures.
+const LOWER_HEIGHT: i32 =
+    height_of(Place::TimeBar) + height_of(Place::Toolbar) + height_of(Place::Console);
+
+/// Returns a divider that the user cannot move. `room` is the least room on each side.
+const fn fixed(share: i32, room: [i32; 2]) -> Divider {
+    Divider {
+        share,
+        splitter: None,
+        room,
+        gap: GAP,
+    }
+}
+
+const fn movable(splitter: Splitter, share: i32, room: [i32; 2]) -> Divider {
+    Divider {
+        splitter: Some(splitter),
+        ..fixed(share, room)
+    }
+}
+
+const fn without_gap(divider: Divider) -> Divider {
+    Divider { gap: 0, ..divider }
+}
+
+struct Arranger {
+    frame: Frame,
+    size: Size,
+    contents: Contents,
+}
+
+impl Arranger {
+    fn put(&mut self, place: Place, area: Area) {
+        self.frame.places.push((place, area));
+    }
+
+    /// Returns an area's size while no divider is dragged.
+    fn size_of(&self, area: &Area) -> Size {
+        area.resolve(self.size, &EdgePositions::default()).size
+    }
+
+    /// Whether two places fit above each other.
+    fn has_room_for(&self, area: &Area, upper: Place, lower: Place) -> bool {
+        self.size_of(area).height >= height_of(upper) + GAP + height_of(lower)
+    }
+
+    /// Puts a place over the ones that lie within its area.
+    fn cover(&mut self, place: Place, area: Area) {
+        let (size, edges) = (self.size, EdgePositions::default());
+        let own = area.resolve(size, &edges);
+        self.frame.places.retain(|(_, other)| {
+            let other = other.resolve(size, &edges);
+            !((own.left..own.left + own.size.width).contains(&other.left)
+                && (own.top..own.top + own.size.height).contains(&other.top))
+        });
+        self.put(place, area);
+    }
+
+    /// Puts two places above each other.
+    fn stack(&mut self, area: &Area, share: i32, upper: Place, lower: Place) {
+        let [above, _, below] = area.divide_rows(fixed(share, [upper, lower].map(height_of)));
+        self.put(upper, above);
+        self.put(lower, below);
+    }
+
+    fn selected_picture(&mut self, area: Area) {
+        match self.frame.tab {
+            PictureTab::Cluster => self.put(Place::Cluster, area),
+            _ => self.put(Place::Picture, area),
+        }
+    }
+
+    /// Puts the tabs and their picture, and below them the cluster if `share` gives its position.
+    fn pictures(&mut self, mut area: Area, share: Option<i32>) {
+        if let Some(share) = share {
+            let room = [PICTURE_HEIGHT, height_of(Place::Cluster)];
+            let [upper, seam, lower] = area.divide_rows(movable(Splitter::Store, share, room));
+            self.put(Place::Seam(Splitter::Store), seam);
+            self.put(Place::Cluster, lower);
+            self.frame.has_cluster_tab = false;
+            if self.frame.tab == PictureTab::Cluster {
+                self.frame.tab = PictureTab::Store;
+            }
+            area = upper;
+        }
+        self.put(Place::Tabs, area.take_top(height_of(Place::Tabs)));
+        self.selected_picture(area);
+    }
+
+    fn two_columns(&mut self) {
+        let Contents {
+            layout, has_editor, ..
+        } = self.contents;
+        let (mut whole, left_width) = (Area::WHOLE, width_of(Place::Console));
+        let (right_width, bar) = (
+            self.size.width - left_width - GAP,
+            height_of(Place::TimeBar),
+        );
+        let has_cluster = right_width >= width_of(Place::Cluster)
+            && self.size.height >= PICTURE_HEIGHT + GAP + height_of(Place::Cluster) + bar;
+        let has_wide_bar = right_width < ROOMY_TIME_BAR_WIDTH;
+        if has_wide_bar {
+            self.put(Place::TimeBar, whole.take_bottom(bar));
+        }
+        let widest = match (has_cluster, has_wide_bar) {
+            (true, _) => Place::Cluster,
+            (false, false) => Place::TimeBar,
+            (false, true) => Place::Picture,
+        };
+        let (splitter, share) = match has_editor {
+            true => (Splitter::Editor, 460),
+            false => (Splitter::Console, 350),
+        };
+        let divider = movable(splitter, share, [left_width, width_of(widest)]);
+        let [mut left, seam, right] = whole.divide_columns(divider);
+        self.put(Place::Seam(splitter), seam);
+
+        let mut pictures = right.clone();
+        if !has_wide_bar {
+            self.put(Place::TimeBar, pictures.take_bottom(bar));
+        }
+        self.pictures(pictures.clone(), has_cluster.then_some(520));
+
+        self.put(Place::Toolbar, left.take_top(height_of(Place::Toolbar)));
+        let (upper, share) = match (has_editor, self.contents.has_inspector) {
+            (true, false) => (Some(Place::Editor), 800),
+            (true, true) => (Some(Place::Inspector), 800),
+            (false, true) => (Some(Place::Inspector), 610),
+            (false, false) => (None, 0),
+        };
+        // The inspector takes the editor's place, so it has the editor's limits.
+        let highest = if has_editor {
+            Place::Editor
+        } else {
+            Place::Inspector
+        };
+        match upper.filter(|_| self.has_room_for(&left, highest, Place::Console)) {
+            Some(upper) => {
+                let room = [highest, Place::Console].map(height_of);
+                let [above, _, below] = left.divide_rows(fixed(share, room));
+                self.put(upper, above);
+                self.put(Place::Console, below);
+            }
+            None => {
+                let shows_code = has_editor && !layout.shows_result;
+                let place = if shows_code {
+                    Place::Editor
+                } else {
+                    Place::Console
+                };
+                self.put(place, left);
+                if self.contents.has_inspector {
+                    self.cover(Place::Inspector, pictures);
+                }
+            }
+        }
+        if self.contents.has_explanation {
+            self.cover(Place::Explanation, right);
+        }
+    }
+
+    fn one_column(&mut self) {
+        let both = PICTURE_HEIGHT + GAP + height_of(Place::Cluster);
+        let has_cluster = self.frame.margin > 0 && self.size.height >= both + LOWER_HEIGHT;
+        let (share, upper_height) = match has_cluster {
+            true => (620, both),
+            false => (480, PICTURE_HEIGHT),
+        };
+        let divider = without_gap(fixed(share, [upper_height, LOWER_HEIGHT]));
+        let [upper, _, mut lower] = Area::WHOLE.divide_rows(divider);
+        self.pictures(upper, has_cluster.then_some(340));
+        self.put(Place::TimeBar, lower.take_top(height_of(Place::TimeBar)));
+        let mut console = lower.clone();
+        self.put(Place::Toolbar, console.take_top(height_of(Place::Toolbar)));
+        self.put(Place::Console, console);
+
+        if self.contents.has_explanation {
+            self.sheet(Place::Explanation, lower, true);
+        } else if self.contents.has_editor && !self.contents.layout.shows_result {
+            self.cover(Place::Editor, Area::WHOLE);
+        } else if self.contents.has_inspector {
+            // The inspector's buttons put their commands at the prompt.
+            let prompt = lower.take_bottom(height_of(Place::Console));
+            self.frame.places.pop();
+            self.put(Place::Console, prompt);
+            self.sheet(Place::Inspector, lower, false);
+        }
+    }
+
+    /// Puts a sheet that has the area `lowered` until it is pulled up to the frame's top.
+    fn sheet(&mut self, place: Place, lowered: Area, starts_raised: bool) {
+        let fits = self.size_of(&lowered).contains(place.minimum());
+        let chosen = self.contents.layout.is_sheet_raised;
+        let is_raised = !fits || chosen.unwrap_or(starts_raised);
+        self.frame.sheet = fits.then_some(Sheet { place, is_raised });
+        match is_raised {
+            true => self.cover(place, Area::WHOLE.down_to(&lowered)),
+            false => self.cover(place, lowered),
+        }
+    }
+
+    /// Leaves the prompt with the newest output, and the picture that previews the command.
+    fn above_keyboard(&mut self, has_two_columns: bool) {
+        let [picture, console] = if has_two_columns {
+            let room = [Place::Console, Place::Picture].map(width_of);
+            let [left, _, right] = Area::WHOLE.divide_columns(fixed(560, room));
+            [right, left]
+        } else {
+            let room = [Place::Picture, Place::Console].map(height_of);
+            let [upper, _, lower] = Area::WHOLE.divide_rows(without_gap(fixed(440, room)));
+            [upper, lower]
+        };
+        self.selected_picture(picture);
+        self.put(Place::Console, console);
+    }
+
+    fn alone(&mut self, alone: Alone, has_two_columns: bool) {
+        let mut area = Area::WHOLE;
+        self.put(Place::TimeBar, area.take_bottom(height_of(Place::TimeBar)));
+        if self.contents.has_explanation {
+            return self.put(Place::Explanation, area);
+        }
+        let has_inspector = self.contents.has_inspector && alone != Alone::Editor;
+        match alone {
+            Alone::Editor => self.put(Place::Editor, area),
+            Alone::Console => {
+                self.put(Place::Toolbar, area.take_top(height_of(Place::Toolbar)));
+                match has_inspector && self.has_room_for(&area, Place::Inspector, Place::Console) {
+                    true => self.stack(&area, 500, Place::Inspector, Place::Console),
+                    false => self.put(Place::Console, area),
+                }
+            }
+            Alone::Picture | Alone::Pictures => {
+                if has_inspector {
+                    area = self.put_inspector_beside(&area, has_two_columns);
+                }
+                let both = Size::new(
+                    width_of(Place::Cluster),
+                    PICTURE_HEIGHT + GAP + height_of(Place::Cluster),
+                );
+                let has_both = alone == Alone::Pictures && self.size_of(&area).contains(both);
+                if has_both && self.frame.tab == PictureTab::Cluster {
+                    self.frame.tab = PictureTab::Logs;
+                }
+                self.pictures(area, has_both.then_some(420));
+            }
+        }
+    }
+
+    /// Puts the inspector on the left of an area, or else below it. Returns the rest.
+    fn put_inspector_beside(&mut self, area: &Area, has_two_columns: bool) -> Area {
+        let [inspector, rest] = if has_two_columns {
+            let room = [Place::Inspector, Place::Picture].map(width_of);
+            let [left, _, right] = area.divide_columns(fixed(380, room));
+            [left, right]
+        } else {
+            let room = [PICTURE_HEIGHT, height_of(Place::Inspector)];
+            let [upper, _, lower] = area.divide_rows(fixed(480, room));
+            [lower, upper]
+        };
+        self.put(Place::Inspector, inspector);
+        rest
+    }
+}
