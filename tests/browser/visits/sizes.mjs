@@ -343,14 +343,15 @@ async function apart(browser, base) {
   }
 }
 
-/** What a member is stands whole beside it, however long the word. */
+/** A role that is too long for a small member is left out, and stays in its accessible name. */
 async function roles(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench", viewport: { width: 360, height: 640 } });
   await visitor.exec("sim isolate infra3");
-  const role = visitor.page.locator(".scene .pre-candidate .learn-role");
-  await role.waitFor();
-  const { x, width } = await role.boundingBox();
-  assert.ok(x >= 0 && x + width <= 360, `it ends at ${x + width} of 360`);
+  await visitor.page.getByRole("button", { name: /^infra3, no leader/ }).waitFor();
+  const spilled = await visitor.page.locator(".scene .learn-role").evaluateAll((roles) => roles
+    .filter((role) => role.getBBox().width > role.parentElement.querySelector(".learn-shape").getBBox().width)
+    .map((role) => role.textContent));
+  assert.deepEqual(spilled, []);
   await visitor.leave();
 }
 
