@@ -162,8 +162,8 @@ export const SCENARIOS = {
       steps: [
         ...each("$", etcdctl("watch a", "lease grant 5", "put a 1 --lease=$LEASE")),
         "wait 9000",
-        "click .job__name",
-        "click .job__stop",
+        "click [data-job] .learn-client__label",
+        "click [data-act=stop-job]",
         "click button.entry__margin",
         "click [data-act=kill-leader]",
         "wait 5000",

@@ -40,10 +40,10 @@ test("diagram: a watch that has ended keeps its row until it is started again or
   await expect(user.byTestId("selection")).toHaveAccessibleName(/^Watch a/);
   await cutOff();
   await user.button("Start again: Watching a").click();
-  await user.button("Stop: Watching a").waitFor();
+  await user.button("Stop Watching a").waitFor();
   await expect(rows).toHaveCount(2);
   await cutOff();
-  await user.button("Dismiss: Watching a").click();
+  await user.button("Dismiss Watching a").click();
   await expect(rows).toHaveCount(1);
   await user.leave();
 });

@@ -8,7 +8,7 @@ import { expect, test } from "./playwright/fixtures.mjs";
 const open = (browser, appUrl, options) =>
   Learner.open(browser, appUrl, { query: "&mode=playground", reducedMotion: "reduce", ...options });
 const log = (user) => user.page.getByRole("log");
-const chips = (user) => user.page.locator(".job__name");
+const jobs = (user) => user.page.locator("[data-job] .learn-client__name");
 const revision = (user) => expect.poll(async () => (await user.state()).revision);
 
 async function submit(user, line) {
@@ -16,25 +16,25 @@ async function submit(user, line) {
   await user.prompt().press("Enter");
 }
 
-test("console: a watch is a chip, and prints its DELETE after the lease expires", async ({ browser, appUrl }) => {
+test("console: a watch has a row, and prints its DELETE after the lease expires", async ({ browser, appUrl }) => {
   const user = await open(browser, appUrl);
   await user.type("city=paris; etcdctl lease grant 600");
   await user.type("etcdctl watch city");
-  await expect(chips(user)).toHaveText(["Watching city"]);
+  await expect(jobs(user)).toHaveText(["Watching city"]);
   await user.type("etcdctl put city $city --lease=$LEASE");
   await user.button("Skip until lease A expires").click();
   const entries = log(user).locator(".entry:not(:empty)");
   await expect(entries.nth(-2)).toHaveText(/^Lease A expired.*rev 3/);
   await expect(entries.last()).toHaveText(/^Watching city.*DELETE/);
 
-  await chips(user).click();
+  await jobs(user).click();
   await expect(log(user)).not.toContainText(/granted|expired|OK/);
   await expect(log(user)).toContainText(/PUT.*paris.*DELETE/);
   await user.button("Show all").click();
   await expect(log(user)).toContainText("granted");
 
   await user.button("Stop Watching city").click();
-  await expect(chips(user)).toHaveCount(0);
+  await expect(jobs(user)).toHaveCount(0);
   await expect(log(user)).toContainText("Stopped: Watching city");
   await expect(user.prompt()).toBeFocused();
   await user.types("echo $city", "paris");
@@ -104,7 +104,7 @@ test("console: a screen reader hears a command's output, but only the start of a
   await expect.poll(() => ear.heard.map(({ text }) => text).join()).toContain("SPOKEN");
 
   await user.type("for i in {1..600}; do echo tick$i; sleep 1; done");
-  await chips(user).waitFor();
+  await jobs(user).waitFor();
   for (let tick = 0; tick < 20; tick += 1) {
     await user.advance(1000);
     await user.keepDrawing(30);

@@ -55,6 +55,7 @@ test("details: renewals add no lines, and a row opens its lease", async ({ brows
   const client = user.page.getByTestId("stage").getByRole("button", { name: /^Renewing .*web\/1$/ });
   await client.click();
   await expect(user.byTestId("selection")).toHaveAccessibleName("Lease A");
+  await user.button("Show all").click();
   await user.advance(15_000);
   await user.exec("etcdctl put last 1");
   await expect(user.page.getByRole("log")).toContainText("put last");

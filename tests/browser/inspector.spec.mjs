@@ -105,7 +105,6 @@ test("jobs: a keep-alive has one name, and its lease shows when its only member 
   await expect(user.page.getByRole("log").locator(".waiting")).toContainText("infra1");
   await user.page.locator("[data-renewal=stalled] .store-bar").click();
   await expect(user.byTestId("selection")).toContainText("gets no answers from infra1, its only endpoint");
-  await expect(user.page.locator(".job[data-stalled] .job__name")).toHaveText("Stalled: api-1");
   await user.button("Renew with all endpoints").dblclick();
   await expect(user.page.getByRole("log").last()).toContainText(/keep-alive \w+ --endpoints=.*:2379,.*:22379,.*:32379/);
   await expect(user.page.locator("[data-renewal=active]")).toHaveCount(1, { timeout: 30_000 });
@@ -155,7 +154,9 @@ test("inspector: a member shows its Raft log, and its fault buttons act at once"
   const user = await open(browser, appUrl, "&scene=config");
   const inspector = user.byTestId("selection");
   await user.page.locator('.learn-cluster [data-member="2"]').click();
-  await expect(inspector.getByRole("listitem").filter({ hasText: "term 2" }).first()).toHaveText(/term 2put \/config\/app\s*rev 6$/);
+  await expect(inspector.getByRole("listitem").filter({ hasText: "term 2" }).first()).toHaveText(
+    /term 2put \/config\/app\s*rev 6$/,
+  );
   await inspector.getByRole("button", { name: "Kill" }).click();
   await expect(inspector.getByRole("button", { name: "Restart" })).toBeVisible();
   await expect(user.prompt()).toHaveValue("");
@@ -171,7 +172,11 @@ test("scenes: one has a URL, survives a reload, can be undone, and keeps the Go 
   await user.button("Scenes").click();
   await user.page.getByRole("menuitem", { name: "A lock" }).click();
   await expect(user.page).toHaveURL(/scene=lock/);
-  await expect(user.page.locator(".job__name")).toHaveText(["Lock holder A", "Lock waiter B", "Lock waiter C"]);
+  await expect(user.page.locator("[data-job] .learn-client__name")).toHaveText([
+    "Lock holder A",
+    "Lock waiter B",
+    "Lock waiter C",
+  ]);
   await user.goButton().click();
   await expect.poll(code.inputValue).toBe("// my program");
   await user.button("Close the Go editor").click();
@@ -185,7 +190,7 @@ test("scenes: one has a URL, survives a reload, can be undone, and keeps the Go 
   await user.button("Redo").click();
   await user.page.locator(".store-lease", { hasText: "A ·" }).locator(".store-bar").click();
   await user.button("Stop its client (Ctrl-C)").click();
-  await expect(user.page.locator(".job__name")).toHaveText(["Lock holder B", "Lock waiter C"]);
+  await expect(user.page.locator("[data-job] .learn-client__name")).toHaveText(["Lock holder B", "Lock waiter C"]);
 
   await user.page.goto(`${appUrl}?lang=en&scene=nothing`);
   await expect(user.byTestId("playground-note")).toContainText("There is no scene named “nothing”");

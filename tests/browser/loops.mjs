@@ -46,7 +46,7 @@ async function stop(name) {
     const began = performance.now();
     const field = document.activeElement;
     field.dispatchEvent(new KeyboardEvent("keydown", { key: "c", code: "KeyC", ctrlKey: true, bubbles: true, cancelable: true }));
-    while (document.querySelector("#shell-panel[data-running], .job__stop") && performance.now() - began < 10_000) {
+    while (document.querySelector("#shell-panel[data-running], [data-act=stop-job]") && performance.now() - began < 10_000) {
       await new Promise((done) => requestAnimationFrame(done));
     }
     return performance.now() - began;

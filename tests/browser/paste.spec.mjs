@@ -44,12 +44,12 @@ test("paste: a here-document runs beside a watch, and is one history entry", asy
   const transaction = `etcdctl txn <<'END'\nmod("a") = "0"\n\nput a green\n\nget a\n\nEND`;
   await prompt.fill("etcdctl watch a");
   await prompt.press("Enter");
-  await expect(terminal.locator(".job")).toHaveCount(1);
+  await expect(terminal.page().locator("[data-job]")).toHaveCount(1);
   await user.paste(transaction);
   await expect.soft(page.locator(".paste li:visible")).toHaveCount(8);
   await page.locator("#run-lines").click();
   await expect(terminal).toContainText("SUCCESS");
-  await expect.soft(terminal.locator(".job")).toHaveCount(1);
+  await expect.soft(terminal.page().locator("[data-job]")).toHaveCount(1);
   await expect.soft(terminal).toContainText("PUT");
 
   await prompt.press("ArrowUp");

@@ -122,6 +122,11 @@ export class Visitor {
     await this.byTestId("tongue-answer").waitFor();
   }
 
+  /** The button that opens a member's menu. It is in view with Messages on. */
+  memberMenuButton(name) {
+    return this.page.locator(`[data-testid="node-${name}"] + .member-menu`);
+  }
+
   async inspectMember(name) {
     await this.byTestId(`node-${name}`).click();
     await this.byTestId("selection").getByText(name).first().waitFor();
@@ -210,10 +215,11 @@ export class Visitor {
       const has = (selector) => document.querySelector(selector) !== null;
       if (has(".console :is(.console__reading, .editor)")) return "reading";
       // An entry renders after the console, and has its waiting row until then. A stalled job keeps its row.
-      if ((has(".console .waiting") && !has(".console .job__stop")) || has("#shell-panel[data-running]")) return "running";
+      if ((has(".console .waiting") && !has(".job__stop, [data-act=stop-job]")) || has("#shell-panel[data-running]")) return "running";
       // The playground's prompt is idle beside a job.
       const { shell } = document.querySelector(".composer").dataset;
-      if (!has(`.console:not([data-usage=playground]) [data-testid="shell-${shell}"] + .job__stop`)) return "idle";
+      const hasJob = has(`[data-testid="shell-${shell}"] + .job__stop, [data-occupies="${shell}"]`);
+      if (!hasJob || has(".console[data-usage=playground]")) return "idle";
       return (await (await window.etcdscopeReady).output(shell))?.status === "holding" ? "holding" : "running";
     });
   }
@@ -305,9 +311,9 @@ export class Visitor {
     await this.page.locator(`.composer[data-shell="${name}"]`).waitFor();
   }
 
-  /** The chips of the shells. A single idle shell has none. */
+  /** The buttons that choose a shell. A single idle shell has none. */
   shellChips() {
-    return this.page.locator('.job__name[data-testid^="shell-"]');
+    return this.page.locator('button[data-testid^="shell-"]');
   }
 
   chosenShell() {

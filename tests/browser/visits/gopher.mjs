@@ -98,7 +98,7 @@ async function smallPanes(browser, base) {
   const { page } = visitor;
   for (let more = 0; more < 3; more += 1) await visitor.newShell();
   await visitor.chooseShell("shell 1");
-  const row = await box(page.locator(".terminal .jobs"));
+  const row = await box(page.locator(".client-list"));
   for (const tab of await visitor.shellChips().all()) {
     const { left, right } = await box(tab);
     assert.ok(left >= row.left - 1 && right <= row.right + 1, "a shell's chip is out of sight");

@@ -135,7 +135,7 @@ async function besideWatch(browser, base) {
   await learner.button("Delete").dblclick();
   await learner.printed(/^1$/);
   await watched.getByText("DELETE", { exact: true }).waitFor();
-  assert.deepEqual(await learner.page.locator(".job__name").allInnerTexts(), ["Watching hello"]);
+  assert.deepEqual(await learner.page.locator("[data-job] .learn-client__name").allTextContents(), ["Watching hello"]);
   await learner.leave();
 }
 

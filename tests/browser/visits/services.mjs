@@ -68,7 +68,7 @@ async function words(browser, base) {
   }
 }
 
-/** Three runs: their chips say who is who, all look well, and a reload leaves them in sight. */
+/** Three runs: their rows say who is who, all look well, and a reload leaves them in sight. */
 async function three(browser, base) {
   const visitor = await pasted(browser, base, LAPTOP);
   const { page } = visitor;
@@ -79,15 +79,15 @@ async function three(browser, base) {
     await visitor.until(async () => (await visitor.shellState()) !== "idle", `${line} does not run`);
     await visitor.advance(1000);
   }
-  const tabs = async () => (await visitor.shellChips().allInnerTexts()).map((text) => text.trim());
+  const tabs = async () => (await page.locator("[data-job] .learn-client__name").allInnerTexts()).map((text) => text.trim());
   const named = async () => /watch.*,.*order-1,.*order-2$/s.test((await tabs()).join());
   await visitor.until(named, async () => `they are called ${await tabs()}`);
-  assert.equal(await page.locator(".job__stop").count(), 3);
+  assert.equal(await page.locator("[data-act=stop-job]").count(), 3);
   assert.equal(await page.locator(".spinner").count(), 0, "one looks as if it waited");
   // One dies, and the watcher stands beside the other.
   await visitor.exec("sim kill service.go -id=order-1");
   await visitor.advance(8000);
-  await visitor.shellChips().filter({ hasText: /watch/ }).click();
+  await page.locator("[data-job] .learn-client__name").filter({ hasText: /watch/ }).click();
   await page.getByText("DELETE /s/order-1").waitFor();
   await page.reload();
   await visitor.settled();

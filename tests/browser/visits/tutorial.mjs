@@ -43,7 +43,7 @@ async function through(visitor, endpoint, at) {
   await visitor.button(visitor.names.jumpExpiry).first().click();
   await visitor.until(async () => (await seen()).length >= 5, "the watch shows no DELETE");
   assert.deepEqual((await seen()).slice(3), ["DELETE", key, ""].slice(0, (await seen()).length - 3));
-  await visitor.page.locator(".job__stop").click();
+  await visitor.page.locator("[data-act=stop-job]").click();
   await visitor.until(async () => (await visitor.shellState()) === "idle", "Stop did not end it");
 
   await visitor.chooseShell(first);

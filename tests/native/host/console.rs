@@ -58,7 +58,7 @@ fn the_workbench_and_the_api_keep_one_member() {
 }
 
 #[test]
-fn the_console_shows_jobs_as_chips_and_both_languages_name_them() {
+fn jobs_have_rows_and_both_languages_name_them() {
     let user = User::in_playground();
     for line in [
         "etcdctl lease grant 60",
@@ -68,11 +68,14 @@ fn the_console_shows_jobs_as_chips_and_both_languages_name_them() {
         enter(&user, line);
     }
     assert_eq!(
-        user.screen().texts(".job__name"),
-        ["Renewing lease A", "Watching /svc"]
+        user.screen().texts(".learn-client__name"),
+        ["you", "Renewing lease A", "Watching /svc"]
     );
     let chinese = user.screen_in(ui_base::i18n::Language::Zh);
-    assert_eq!(chinese.texts(".job__name"), ["为租约 A 续约", "监听 /svc"]);
+    assert_eq!(
+        chinese.texts(".learn-client__name"),
+        ["你", "为租约 A 续约", "监听 /svc"]
+    );
 }
 
 #[test]

@@ -35,6 +35,8 @@ pub enum Effect {
     Playground(PlaygroundEffect),
     /// Has the console show one shell alone, or all of them.
     FilterConsole(Option<String>),
+    /// Has the console show only the job with this run ID.
+    FilterConsoleToJob(u64),
     SearchConsole,
     Prompt(PromptEffect),
     Store(StoreEffect),
@@ -50,7 +52,9 @@ impl Effect {
         match self {
             Self::App(_) => Owner::App,
             Self::Playground(_) => Owner::Playground,
-            Self::FilterConsole(_) | Self::SearchConsole => Owner::Console,
+            Self::FilterConsole(_) | Self::FilterConsoleToJob(_) | Self::SearchConsole => {
+                Owner::Console
+            }
             Self::Prompt(_) => Owner::Prompt,
             Self::Store(_) => Owner::Store,
             Self::Cluster(_) => Owner::Cluster,

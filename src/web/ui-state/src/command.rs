@@ -40,6 +40,8 @@ pub enum UiCommand {
     /// Makes the prompt type into this shell, which a console with named shells then shows alone. `None` shows every
     /// shell again.
     ShowShell(Option<String>),
+    /// Has the console show only the job with this run ID. A job that reads input also gets the prompt.
+    ShowJob(u64),
     /// Opens the console's search field.
     SearchConsole,
     /// Reveals the terminal if it is hidden, and focuses its prompt.

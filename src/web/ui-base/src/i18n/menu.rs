@@ -106,9 +106,9 @@ pub const SHORTCUT_HELP: &[(&str, &str, &str)] = &[
         "在选中的时间点新建分支",
     ),
     (
-        "K I F N",
-        "On a member: kill, isolate, freeze, or open a new shell",
-        "选中成员时：杀掉、隔离、冻结、新建终端",
+        "M K I F N",
+        "On a member: open its menu, kill, isolate, freeze, or open a new shell",
+        "选中成员时：打开菜单、杀掉、隔离、冻结、新建终端",
     ),
     (
         "X H",

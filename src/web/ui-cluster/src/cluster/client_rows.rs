@@ -157,12 +157,20 @@ impl ClusterRenderer<'_> {
             Source::External(index) => format!("external {index}"),
             Source::Job(Job { run, .. }) | Source::Ended(EndedJob { run, .. }) => run.to_string(),
         };
+        let test_id = self
+            .represented_shell(client)
+            .map(|shell| format!("shell-{shell}"));
+        let (is_pressed, occupied_shell) = match &client.source {
+            Source::Shell(shell) => (Some(*shell == active_shell_name(&self.pane.host)), None),
+            Source::Job(job) if !job.is_background => (None, Some(job.shell.clone())),
+            _ => (None, None),
+        };
         let job = client.run().filter(|_| client.state != ClientState::Ended);
         html! {
             <li {key} class="learn-client" data-client={color_name(client)} data-state={state_name(client.state)}
-                data-job={job.map(|run| run.to_string())}>
+                data-job={job.map(|run| run.to_string())} data-occupies={occupied_shell}>
                 if let Some(onclick) = self.select_handler(client) {
-                    <button type="button" class="learn-client__label" {title} {onclick}>{ content }</button>
+                    <button type="button" class="learn-client__label" data-testid={test_id} aria-pressed={is_pressed.map(|is_pressed| is_pressed.to_string())} {title} {onclick}>{ content }</button>
                 } else {
                     <span class="learn-client__label" {title}>{ content }</span>
                 }
@@ -171,14 +179,36 @@ impl ClusterRenderer<'_> {
         }
     }
 
+    /// Whether the user can choose the shell to type in.
+    fn offers_shells(&self) -> bool {
+        let host = &self.pane.host;
+        let is_open = |client: &&Client| matches!(&client.source, Source::Shell(shell) if !host.read(|session| session.was_shell_left(shell)));
+        !host.has_single_prompt() && self.clients.iter().filter(is_open).count() > 1
+    }
+
+    /// Returns the shell that a row stands for: its own, or that of its job if that shell offers no row.
+    fn represented_shell<'a>(&self, client: &'a Client) -> Option<&'a String> {
+        match &client.source {
+            Source::Shell(shell) => Some(shell),
+            Source::Job(job) if !job.is_background => {
+                let source = Source::Shell(job.shell.clone());
+                let has_row =
+                    self.offers_shells() && self.clients.iter().any(|other| other.source == source);
+                (!has_row).then_some(&job.shell)
+            }
+            Source::Job(_) | Source::Ended(_) | Source::External(_) => None,
+        }
+    }
+
     fn select_handler(&self, client: &Client) -> Option<Callback<MouseEvent>> {
         let (host, select) = (self.pane.host.clone(), self.pane.follow.select.clone());
         match client.source.clone() {
             _ if !self.is_playground => None,
             Source::Job(job) => Some(Callback::from(move |_| {
+                host.dispatch(UiCommand::ShowJob(job.run));
                 select.emit(host.read(|session| subject_of(session, &job)));
             })),
-            Source::Shell(shell) if !host.has_single_prompt() => {
+            Source::Shell(shell) if self.offers_shells() => {
                 Some(host.on_click(UiCommand::ShowShell(Some(shell))))
             }
             _ => None,
@@ -194,7 +224,7 @@ impl ClusterRenderer<'_> {
                 // The button is about to go.
                 focus::focus_prompt();
             };
-            html! { <button type="button" class="learn-client__action" data-act={act} aria-label={format!("{verb}: {}", client.name)} {onclick}>{ text }</button> }
+            html! { <button type="button" class="learn-client__action" data-act={act} aria-label={format!("{verb} {}", client.name)} {onclick}>{ text }</button> }
         };
         match client.source.clone() {
             Source::Job(Job { run, kind, .. }) => {
@@ -227,7 +257,11 @@ impl ClusterRenderer<'_> {
                     host.notify_changed();
                 };
                 vec![
-                    button("restart-job", [words.start_again; 2], Box::new(restart)),
+                    button(
+                        "restart-job",
+                        [words.start_again, &format!("{}:", words.start_again)],
+                        Box::new(restart),
+                    ),
                     button("dismiss-job", ["×", words.dismiss], Box::new(dismiss)),
                 ]
             }

@@ -73,6 +73,7 @@ impl Host {
             UiCommand::Layout(command) => self.change_layout(&command),
             UiCommand::SelectTabAt(index) => self.select_tab_at(index),
             UiCommand::ShowShell(shell) => self.show_shell(shell),
+            UiCommand::ShowJob(run) => self.delegate(Effect::FilterConsoleToJob(run)),
             UiCommand::SearchConsole => self.delegate(Effect::SearchConsole),
             UiCommand::FocusPrompt => self.focus_prompt(),
             UiCommand::FillPrompt(text) => self.edit_prompt(PromptEffect::Fill(text)),

@@ -18,7 +18,7 @@ const F6_ONLY_REGIONS: &str = ", .endpoint, .time-bar__state";
 /// The selector for the element that gets the focus on entering a region. Regions without one use
 /// their first tab stop.
 const REGION_ENTRY_POINTS: &str =
-    "#command, .member-hit[tabindex=\"0\"], .log [data-index][tabindex=\"0\"]";
+    "#command, .scene .learn-member, .log [data-index][tabindex=\"0\"]";
 /// The selector for the elements that the Tab key can reach.
 const TAB_STOPS: &str = "[tabindex=\"0\"], textarea, input, select, summary, a[href], \
                      button:not([tabindex=\"-1\"], :disabled)";

@@ -1,9 +1,10 @@
-//! The console's row of clients and jobs. A client's chip chooses who types. A job's chip filters the
-//! transcript to its job, and has a *Stop* button.
+//! The row of clients and jobs in the head of a lesson's console, whose step may show no cluster picture.
+//! A client's chip chooses who types. A job's chip filters the transcript to its job, and has a *Stop*
+//! button. The playground has the rows of its cluster picture instead.
 
 use yew::prelude::*;
 
-use super::{Change, Usage, clients::Clients};
+use super::{Change, clients::Clients};
 use crate::i18n::TerminalStrings as _;
 use session::model::{Job, JobKind};
 use ui_base::{
@@ -25,7 +26,6 @@ pub(super) const fn color_name(kind: &JobKind) -> &'static str {
 
 pub(super) struct Chips<'a> {
     pub pane: &'a PanelProps,
-    pub usage: Usage,
     pub clients: &'a Clients<'a>,
     pub jobs: &'a [(Job, String)],
     /// The shell that the prompt types into.
@@ -65,28 +65,23 @@ impl Chips<'_> {
         let (strings, job) = (self.pane.words.console(), named_job.map(|(job, _)| job));
         let run = job.map(|job| job.run);
         // A lesson's client takes no commands while it runs a job.
-        let (is_pressed, title, onclick) =
-            match client.filter(|_| job.is_none() || self.usage == Usage::Workbench) {
-                Some(shell) => (
-                    shell == self.active,
-                    if self.usage == Usage::Workbench {
-                        strings.filter
-                    } else {
-                        strings.type_as
-                    },
-                    self.pane
-                        .host
-                        .on_click(UiCommand::ShowShell(Some(shell.clone()))),
-                ),
-                None => {
-                    let filter = Change::Filter(run.filter(|_| self.selected != run));
-                    (
-                        self.selected == run,
-                        strings.filter,
-                        self.change.reform(move |_| filter.clone()),
-                    )
-                }
-            };
+        let (is_pressed, title, onclick) = match client.filter(|_| job.is_none()) {
+            Some(shell) => (
+                shell == self.active,
+                strings.type_as,
+                self.pane
+                    .host
+                    .on_click(UiCommand::ShowShell(Some(shell.clone()))),
+            ),
+            None => {
+                let filter = Change::Filter(run.filter(|_| self.selected != run));
+                (
+                    self.selected == run,
+                    strings.filter,
+                    self.change.reform(move |_| filter.clone()),
+                )
+            }
+        };
         let foreground = job.filter(|job| !job.is_background).map(|job| &job.shell);
         let is_waiting = job.is_some_and(|job| {
             job.is_reading

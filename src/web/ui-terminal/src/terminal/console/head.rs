@@ -24,7 +24,6 @@ pub(super) fn use_head(parts: Parts<'_>) -> (bool, Html) {
     let has_choice = !clients.choices.is_empty();
     let chips = Chips {
         pane,
-        usage,
         clients,
         jobs: &scope.jobs,
         active: own_shell,
@@ -43,7 +42,6 @@ pub(super) fn use_head(parts: Parts<'_>) -> (bool, Html) {
         <>
             if is_playground {
                 { keyboard::render_done_button(words) }
-                { chips.render() }
             } else {
                 <div class="panel__head">
                     <h2 class={if chips.is_empty() { "panel__title" } else { "unseen" }}>{ words.console().region }</h2>

@@ -77,6 +77,7 @@ pub(super) fn use_view(host: &Host) -> (UseReducerHandle<View>, Callback<Change>
     let view = use_reducer_eq(View::default);
     let change = use_callback(view.dispatcher(), |change, view| view.dispatch(change));
     let perform = change.reform(|effect| match effect {
+        Effect::FilterConsoleToJob(run) => Change::Filter(Some(run)),
         Effect::FilterConsole(Some(shell)) => Change::ShowAlone(shell),
         Effect::SearchConsole => Change::Search(true),
         _ => Change::Filter(None),
