@@ -134,6 +134,7 @@ test("console: find, copy, history, an editor and a program that reads input", a
   await expect
     .poll(() => user.page.evaluate(() => navigator.clipboard.readText()))
     .toContain(`$ seq 500 | sed s/^/line/\n${lines}`);
+  await keyboard.press("Escape");
 
   await submit(user, "nano note");
   await expect(user.page.getByRole("textbox", { name: /note$/ })).toBeFocused();

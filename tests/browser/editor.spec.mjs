@@ -37,7 +37,7 @@ test("editor: the tutorial's program pauses at a breakpoint, and explains its ca
   await user.leave();
 });
 
-test("editor: twenty lines, the output and the Store fit on a laptop", async ({ browser, appUrl }) => {
+test("editor: twenty lines, the output and both pictures fit on a laptop", async ({ browser, appUrl }) => {
   const user = await open(browser, appUrl, SCENE);
   await user.button("Run").click();
   await user.printed("21 two");
@@ -45,7 +45,7 @@ test("editor: twenty lines, the output and the Store fit on a laptop", async ({ 
     .locator(".cm-scroller")
     .evaluate((scroller) => scroller.clientHeight / parseFloat(getComputedStyle(scroller).lineHeight));
   expect(lines).toBeGreaterThanOrEqual(20);
-  for (const panel of [".code", ".terminal", ".store"])
+  for (const panel of [".code", ".terminal", ".store", ".learn-cluster"])
     await expect(user.page.locator(panel)).toBeInViewport({ ratio: 1 });
   await user.leave();
 });

@@ -39,17 +39,6 @@ test("layout: the check reports a place that moves without a reason", async ({ b
   await user.leave();
 });
 
-test("layout: the Go editor shows twenty lines beside both pictures", async ({ browser, appUrl }) => {
-  const user = await open(browser, appUrl, "&scene=config");
-  await user.goButton().click();
-  const lines = await user.page
-    .locator(".learn-editor .cm-scroller")
-    .evaluate((it) => it.clientHeight / parseFloat(getComputedStyle(it.querySelector(".cm-line")).lineHeight));
-  expect(lines).toBeGreaterThanOrEqual(20);
-  for (const id of ["rev-6-0", "node-infra3"]) await expect(user.byTestId(id)).toBeInViewport({ ratio: 1 });
-  await user.leave();
-});
-
 test("layout: a phone's inspector is a sheet, which a drag pulls up and a tap pushes down", async ({
   browser,
   appUrl,

@@ -33,7 +33,7 @@ async function settledScreen() {
   const all = (selector, read) => [...document.querySelectorAll(selector)].map(read);
   const deadline = Date.now() + 60_000;
   const describe = async () => {
-    const text = find(".player .guide__body, .puzzle .guide__body, .slide-text, .console h1");
+    const text = find(".player .guide__body, .puzzle .guide__body, .slide-text, [data-place=console] h1");
     const skip = find("#tour-button[data-playing=true], [data-act=skip]");
     skip?.click();
     if (!text || !history.state || skip || /· …/.test(text.textContent)) return undefined;

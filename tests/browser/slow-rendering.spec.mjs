@@ -47,7 +47,8 @@ test("slow rendering: Enter on a glossary term focuses its lesson link", async (
   await user.health("revision", /2$/);
   await expect(user.prompt()).toBeFocused();
   const link = user.page.locator("#explanation").getByRole("link");
-  await user.page.locator('[data-explains="log"]:visible').first().focus();
+  await user.showTab("time");
+  await user.page.locator(".timeline [data-explains=term]").focus();
   await expect(link).toBeVisible();
   // Enter arrives after the popover is removed, and before the effects of that render run.
   await user.page.locator("#explanation").evaluate((popover) => {
@@ -65,7 +66,8 @@ test("slow rendering: Enter on a glossary term focuses its lesson link", async (
 test("slow rendering: Home in the log focuses only the first entry", async ({ browser, appUrl }) => {
   const user = await Visitor.open(browser, appUrl, { mode: "workbench", prepare });
   await user.exec("etcdctl put a 1");
-  await user.byTestId("entry-infra3-9").focus();
+  await user.showTab("log");
+  await user.page.locator(".log").getByTestId("entry-infra3-9").focus();
   const focused = await user.page.evaluateHandle(() => {
     const ids = new Set();
     const record = () => ids.add(document.activeElement.dataset.testid);

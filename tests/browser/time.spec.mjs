@@ -126,18 +126,18 @@ test("time: a restored session can be rewound, and has a way back from the past"
   await user.leave();
 });
 
-test("time: a phone shows the picture of the latest write or fault, above the prompt", async ({ browser, appUrl }) => {
+test("time: a phone shows one picture above the prompt, which only the user changes", async ({ browser, appUrl }) => {
   const user = await openPlayground(browser, appUrl, { viewport: PHONE });
   const [store, cluster] = [user.byTestId("store"), user.byTestId("stage")];
   await expect(user.prompt()).toBeInViewport({ ratio: 1 });
   await user.enter("sim kill infra1", "infra1 killed");
-  await expect(cluster).toBeInViewport({ ratio: 1 });
-  await expect(store).toBeHidden();
   await user.health("leader", /infra[23]/);
+  await expect(store).toBeInViewport({ ratio: 1 });
+  await expect(cluster).toBeHidden();
+  await user.showTab("cluster");
   await user.exec("etcdctl put hello world --endpoints=127.0.0.1:22379");
-  await expect(store).toBeVisible();
-  await user.button("Cluster").click();
   await expect(cluster).toBeVisible();
+  await expect(store).toBeHidden();
   await expect(user.byTestId("health-quorum")).toBeVisible();
   expect(await violations(user.page)).toEqual([]);
   await user.goButton().click();

@@ -120,7 +120,7 @@ async function blocks(browser) {
   assert.equal(await lies(), 0, "and where it is asked to");
   const frame = post.frameLocator("iframe");
   await frame.locator("html[data-theme=dark]").waitFor();
-  await frame.getByRole("tab", { name: "版本历史", selected: true }).waitFor();
+  await frame.getByRole("tab", { name: "存储", selected: true }).waitFor();
   assert.equal(await frame.getByRole("textbox", { name: "命令" }).count(), 0, "one part alone");
   const files = (it) => it.asked.map((path) => path.replace(/[?#].*/, ""));
   assert.deepEqual([...new Set(files(blog))].sort(), ["/", "/style.css"]);

@@ -74,7 +74,7 @@ async function checkClusterSizes(browser, base, mode, sizes) {
     await api(page).exec("etcdctl put color blue");
     for (const viewport of [LAPTOP, PHONE, { width: 1920, height: 1080 }]) {
       await page.setViewportSize(viewport);
-      if (mode === "playground" && viewport === PHONE) await page.locator("#tab-cluster").click();
+      if (viewport === PHONE) await page.locator("#tab-cluster").click();
       // The diagram is measured in one frame and redrawn in a later one.
       for (let frame = 0; frame < 6; frame += 1) await page.evaluate(() => new Promise(requestAnimationFrame));
       const { count, problems } = await svg.evaluate(findLayoutProblems);

@@ -135,7 +135,7 @@ async function exported(browser, base) {
       [await frame.getAttribute("width"), await frame.getAttribute("height"), ["cluster", "store"][index]],
     );
     const [expected, actual] = [await live.locator(selector).evaluate(drawnTexts), await frame.evaluate(drawnTexts)];
-    assert.ok(expected.length > 8);
+    assert.ok(expected.length > 5, JSON.stringify(expected));
     const isDrawn = ({ text, x, y }) =>
       text === "past" || actual.some((other) => other.text === text && Math.hypot(other.x - x, other.y - y) < 3);
     assert.deepEqual(

@@ -312,7 +312,8 @@ async function touch(browser, base) {
   await visitor.until(async () => (await visitor.lastAnswer()).out.join() === "OK", "no answer");
   await tap(visitor.button("Menu"), "the menu");
   await tap(page.getByRole("menuitem", { name: "New shell" }), "a new shell");
-  await tap(visitor.byTestId("shell-shell 1"), "a tab");
+  await tap(page.locator("#tab-cluster"), "a tab");
+  await tap(visitor.byTestId("shell-shell 1"), "a shell");
   await tap(page.getByRole("log"), "the output");
   // A line that was offered is run without one, too.
   await visitor.type("etcdctl ls /");

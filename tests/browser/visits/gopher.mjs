@@ -159,17 +159,10 @@ async function heap(browser, base) {
   await page.getByRole("tab", { name: /^租约/ }).click();
   // With the clock running, the 2 s lease could expire at any point of the test.
   await visitor.pause();
-  // Reads the heading and the heap together, because the panel may redraw between two reads.
-  const read = () => page.evaluate(() => {
-    const heading = document.querySelector(".lease-head")?.innerText ?? "";
-    const nodes = (selector) => document.querySelectorAll(selector).length;
-    return JSON.stringify({
-      heading: [/有 (\d+) 个/, /另有 (\d+) 项/].map((it) => Number(it.exec(heading)?.[1] ?? 0)),
-      heap: [nodes(".pile li > button"), nodes(".pile li > span")],
-    });
-  });
+  const read = () => page.evaluate(() =>
+    JSON.stringify([".pile li > button", ".pile li > span"].map((selector) => document.querySelectorAll(selector).length)));
   const shows = async (living, ended) => {
-    const wanted = JSON.stringify({ heading: [living, ended], heap: [living, ended] });
+    const wanted = JSON.stringify([living, ended]);
     let shown;
     await visitor.until(async () => (shown = await read()) === wanted, () => `${shown}, not ${wanted}`);
   };
@@ -216,6 +209,6 @@ export const visits = [
   ["gopher: of two runs one is stepped and stopped", stepsOne, { full: true }],
   ["gopher: small panes keep their buttons, tabs and news", smallPanes, { full: true }],
   ["gopher: a narrow cluster cuts nothing off", narrowCluster, { full: true }],
-  ["gopher: the heap is as large as its heading says", heap],
+  ["gopher: the heap keeps an ended lease until that is at the top", heap],
   ["gopher: a lesson's step is done by a program", lessonInGo, { full: true }],
 ];

@@ -34,11 +34,9 @@ async function named(browser, base) {
   await visitor.pause();
   await visitor.exec("etcdctl put k v", { shell: "shell 1" });
   await visitor.advance(1_000);
-  await found(visitor, "rev-2-0");
+  await found(visitor, "entry-infra1-9", "entry-infra3-9", "rev-2-0");
   const { stdout } = await visitor.exec("etcdctl lease grant 60");
   await found(visitor, `lease-${/^lease ([0-9a-f]+)/.exec(stdout)[1]}`);
-  await visitor.showTab("log");
-  for (const id of ["entry-infra1-9", "entry-infra3-9"]) await visitor.page.locator(".log").getByTestId(id).waitFor();
   await visitor.showTab("time");
   await found(visitor, "timeline", "playhead");
   // A heartbeat is never far.

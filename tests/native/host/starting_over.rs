@@ -1,4 +1,4 @@
-//! Tests for *Start over* and scenes, and for undoing them.
+//! Tests for a new cluster and scenes, and for undoing them.
 
 use playground_logic::scene::PlaygroundScene;
 use session::script::parse_config;

@@ -89,7 +89,6 @@ terms! {
     ClusterId "cluster_id"
     MemberId "member_id"
     Endpoint "endpoint"
-    Addresses "addresses"
     Watcher "watcher"
     Bucket "bucket"
     ConfChange "conf-change"
@@ -158,7 +157,6 @@ impl FieldTerm {
             | Self::ConsistentIndex
             | Self::TreeIndex
             | Self::ClusterId
-            | Self::Addresses
             | Self::Bucket
             | Self::Publish
             | Self::ClusterVersion => return None,

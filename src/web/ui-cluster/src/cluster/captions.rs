@@ -191,11 +191,10 @@ impl ClusterRenderer<'_> {
         Some(Part(width, Box::new(draw)))
     }
 
-    /// In a lesson and with *Messages*, the log's own picture has the test IDs.
+    /// In a lesson and below the Raft logs, the log's own picture has the test IDs.
     fn entry_test_id(&self, kind: &str, member: usize, index: Index) -> Option<String> {
         let name = self.cluster.member_name(member);
-        (self.staging.is_none() && !self.shows_protocol)
-            .then(|| format!("{kind}-{name}-{}", index.0))
+        (self.staging.is_none() && !self.is_log_shown).then(|| format!("{kind}-{name}-{}", index.0))
     }
 
     /// Returns the parts that follow the label where there is room, most important first.

@@ -100,6 +100,7 @@ struct ClusterRenderer<'a> {
     clients: Vec<clients::Client>,
     list: ClientList,
     shows_protocol: bool,
+    is_log_shown: bool,
     is_playground: bool,
     logs: Vec<LogTail>,
     /// See [`session::Session::stalled_links`].
@@ -120,6 +121,9 @@ pub struct Props {
     /// Whether the playground's picture also shows every message and timer.
     #[prop_or_default]
     pub shows_protocol: bool,
+    /// Whether the Raft logs are on the screen too.
+    #[prop_or_default]
+    pub is_log_shown: bool,
 }
 
 /// Returns the messages to animate. The simulation doesn't record when a client message was sent,
@@ -147,7 +151,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
     let (measured, scale) = use_picture_size(&body, DEFAULT_SIZE);
     let spotlight = use_spotlight();
     let shows_protocol = props.shows_protocol;
-    let is_playground = props.is_playground || shows_protocol;
+    let is_playground = props.is_playground;
     let (open, on_act) = use_overlay(&pane.host, is_playground);
     let cluster = pane.host.cluster();
     let ended = client_rows::use_ended_jobs(&pane.host, is_playground);
@@ -169,6 +173,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
         clients,
         list,
         shows_protocol,
+        is_log_shown: props.is_log_shown,
         is_playground,
         stalled: pane.host.read(session::Session::stalled_links),
         logs: pane.host.read(|session| session.log_tails(LOG_TAIL_LEN)),

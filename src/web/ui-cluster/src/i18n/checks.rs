@@ -1,11 +1,11 @@
-//! Strings for the invariant list and the client history in the Checks tab.
+//! Strings for the invariant list and the client history in the Rules tab.
 
 use super::invariants;
 use proof::linearizability::Inconsistency;
 use units::Say as _;
 
 ui_base::texts! {
-    /// Strings for the Checks tab.
+    /// Strings for the Rules tab.
     pub struct Checks;
 
     /// The heading above the check result. Takes the number of invariants.

@@ -1,4 +1,4 @@
-//! Descriptions of the invariants in [`proof::checkers`], shown in the Checks tab.
+//! Descriptions of the invariants in [`proof::checkers`], shown in the Rules tab.
 
 use proof::checkers::Invariant;
 

@@ -4,7 +4,7 @@ ui_base::texts! {
     /// Strings for the etcd and Redis comparison.
     pub struct Redis;
 
-    /// The title of the inspector tab.
+    /// The title of the tab.
     title: &'static str = "etcd | Redis", "etcd | Redis";
 
     /// Caption of the table.

@@ -220,9 +220,6 @@ sentences! {
     Endpoint:
         "The address where a member accepts client requests. A client can connect to any member.",
         "成员接收客户端请求的地址。客户端可以连接任意成员。";
-    Addresses:
-        "The member's client address, followed by the peer address that other members connect to.",
-        "该成员的客户端地址，以及供其他成员连接的 peer 地址。";
     Watcher:
         "A subscription to a key or a range of keys. The client receives every change, in order.",
         "对一个 key 或一段 key 范围的订阅。客户端会按顺序收到每次变更。";

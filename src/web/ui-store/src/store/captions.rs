@@ -39,7 +39,7 @@ pub(super) fn use_descriptions(diagram: &StoreDiagram<'_>, session_id: u32, is_r
         *descriptions.borrow_mut() = html! {
             <>
                 { diagram.render_accessible_table() }
-                <Announcement key={session_id} text={change} cause={AnnouncementKind::Event} />
+                if !diagram.has_console { <Announcement key={session_id} text={change} cause={AnnouncementKind::Event} /> }
                 <Announcement text={diagram.selection_summary()} />
             </>
         };

@@ -1,4 +1,4 @@
-//! The explanation of a request that may still be running, for the Request tab and for lessons.
+//! The explanation of a request that may still be running, for lessons.
 
 use yew::prelude::*;
 

@@ -19,7 +19,7 @@ ui_base::sections! {
     paste: Paste,
     /// Strings for the Go editor and debugger.
     program: Program,
-    /// Strings for the Request tab.
+    /// Strings for a request's notations.
     requests: Requests,
     terminal: Terminal,
     what_if: WhatIf,

@@ -1,10 +1,9 @@
-//! Strings for the Request tab, which shows a request in several formats and explains each
+//! Strings for the part of an explanation that shows a request in several formats and explains each
 //! response field. Field names come from etcd and are never translated.
 
 use session::view::Unrepresentable;
 
 ui_base::texts! {
-    /// Request tab strings.
     pub struct Requests;
 
     notations: &'static str = "The request as Go, gRPC and curl", "这个请求的 Go、gRPC 和 curl 写法";

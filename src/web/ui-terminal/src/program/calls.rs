@@ -47,7 +47,7 @@ pub(super) fn Calls(
                 <button type="button" {onclick}
                     aria-pressed={(call.number == number).to_string()}>
                     <span class="program-line">{ call.line }</span>
-                    <code lang="en">{ &call.text }</code>
+                    <code lang="en" title={call.text.clone()}>{ &call.text }</code>
                     { end }
                     if let Some((from, _)) = call.stale {
                         <span class="stale">{ (strings.stale)(from) }</span>

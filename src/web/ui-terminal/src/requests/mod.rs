@@ -29,10 +29,11 @@ pub(crate) fn Notations(Props { pane, of }: &Props) -> Html {
     html! {
         <details class="requests">
             <summary onclick={move |_| is_open.set(true)}>{ words.requests().notations }</summary>
+            // Without a placeholder, Yew would replace the summary during its click.
             { call.map(|call| match call {
                 Some(call) => html! { <><RequestForms call={call.clone()} {words} />{ render_response(&call, words) }</> },
                 None => html! { <p class="text-caption">{ words.requests().unknown }</p> },
-            }) }
+            }).unwrap_or_default() }
         </details>
     }
 }

@@ -56,7 +56,7 @@ export async function resize(picture, kind, width, minHeight = 0) {
   for (let attempts = 0; attempts < 3; attempts += 1) {
     picture.style.cssText = `position: fixed; inset: 0 auto auto 0; display: flex; border: 0; border-radius: 0; --smallest-page: 11px;
       padding: ${kind === "cluster" ? "6px 10px" : "6px 0 0"}; width: ${width}px; height: ${height}px;
-      min-height: 0; max-height: none`;
+      min-height: 0; max-height: none; visibility: visible`;
     await rendered();
     // A program is shown as an excerpt around its highlighted line.
     const hidden = kind === "program" ? 0 : hiddenHeight(picture);

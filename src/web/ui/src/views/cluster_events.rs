@@ -176,7 +176,7 @@ fn describe_event(host: &Host, event: Event, strings: &'static Strings) -> Strin
         Event::Expired(lease) => (strings.voice.expired)(&lookup::abbreviate_lease_id(lease, 8)),
         Event::Command(line) => line,
         Event::Decided(record) => {
-            // Omit the reason, which the Decisions tab shows.
+            // Omit the reason, which a member's inspector shows.
             let full_text = decisions::decision_text(&record, &cluster, strings);
             let summary = full_text.split([':', '：']).next().unwrap_or_default();
             (strings.voice.decided)(name(record.member), summary)

@@ -73,7 +73,7 @@ impl Context<'_> {
         html! {
             <li>
                 <button type="button" class="subject__row" aria-current={is_current.then_some("true")} onclick={self.select(subject)}>
-                    <span>{ name }</span><code>{ value }</code><small>{ note }</small>
+                    <span>{ name }</span><code title={value.clone()}>{ value }</code><small>{ note }</small>
                 </button>
             </li>
         }

@@ -124,7 +124,8 @@ pub(super) fn Playground(Props { pane, notices }: &Props) -> Html {
             Place::Cluster,
             html! {
                 if has_pictures {
-                    <ClusterPicture pane={pane.clone()} staging={None::<LessonOptions>} is_playground=true shows_protocol={layout.shows_messages} />
+                    <ClusterPicture pane={pane.clone()} staging={None::<LessonOptions>} is_playground=true shows_protocol={layout.shows_messages}
+                    is_log_shown={frame.tab == PictureTab::Logs} />
                 }
             },
         ),
