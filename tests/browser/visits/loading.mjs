@@ -273,7 +273,9 @@ const randomInput = (firstSeed, count) => async (browser) => {
         await page.keyboard.press("Enter");
         if (!random.below(3)) await page.keyboard.press("Escape");
         await page.mouse.move(random.below(1440), random.below(900));
-        const harmless = await page.locator(":is(.picture-choice [role=tab], .header [data-act=language]):visible").all();
+        const harmless = await page
+          .locator(":is(.picture-choice [role=tab], .header [data-act=language]):visible")
+          .all();
         // The app may replace a prerendered button at any moment, so this clicks its position.
         const box = await random.one(harmless)?.boundingBox();
         if (box) await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);

@@ -188,7 +188,10 @@ async function leaseHeap(browser, base) {
   await grant(visitor, 30);
   await becomes(visitor, top, ["Lease C"]);
 
-  await visitor.byTestId("lease-heap").getByRole("button", { name: /Lease A/ }).click();
+  await visitor
+    .byTestId("lease-heap")
+    .getByRole("button", { name: /Lease A/ })
+    .click();
   await visitor.byTestId("selection").getByText(first).waitFor();
   await visitor.leave();
 }
@@ -274,7 +277,11 @@ async function outcomes(browser, base) {
 
   await visitor.exec("put x y --lease=1234");
   await becomes(visitor, texts(visitor.byTestId("cluster-summary")), ["Write rejected"]);
-  await becomes(visitor, texts(page.locator("[data-read] text")), Array(3).fill(`rev ${(await visitor.state()).revision}`));
+  await becomes(
+    visitor,
+    texts(page.locator("[data-read] text")),
+    Array(3).fill(`rev ${(await visitor.state()).revision}`),
+  );
   await visitor.showTab("log");
   await becomes(visitor, async () => await page.locator(".log td.tint-rejected").count(), 3);
   await visitor.showTab("store");

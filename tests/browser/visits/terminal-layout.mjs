@@ -74,13 +74,6 @@ async function commandsWrapBetweenWords(visitor) {
   assert.ok(await page.locator(".shell").evaluate((shell) => shell.scrollWidth <= shell.clientWidth));
 }
 
-/** @param {Locator} locator */
-async function box(locator) {
-  const found = await locator.boundingBox();
-  assert.ok(found);
-  return found;
-}
-
 /**
  * Waits until an element is scrolled into its shell's view.
  * @param {Visitor} visitor
@@ -124,8 +117,7 @@ async function enlarges(visitor, mode) {
     visitor.until(
       async () =>
         (await button.getAttribute("aria-pressed", { timeout: 10_000 })) === String(isEnlarged) &&
-        (await visitor.page.locator(".terminal[data-enlarged]").count()) ===
-          Number(isEnlarged),
+        (await visitor.page.locator(".terminal[data-enlarged]").count()) === Number(isEnlarged),
       `${mode}: enlarged is not ${isEnlarged}`,
     );
   await waitFor(false);

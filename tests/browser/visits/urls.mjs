@@ -26,8 +26,13 @@ const OTHERS = [
   ["world=members=7+snapshot-count=10", ".learn [data-testid=node-infra7]"],
   ["world=nonsense", ".learn [data-testid=node-infra3]"],
   ["mode=learn&members=5", "[data-tab=playground]"],
-  ...Object.entries({ cluster: "cluster", decisions: "cluster", terminal: "console", request: "console", program: "editor" })
-    .map(([view, name]) => [`view=${view}`, place(name)]),
+  ...Object.entries({
+    cluster: "cluster",
+    decisions: "cluster",
+    terminal: "console",
+    request: "console",
+    program: "editor",
+  }).map(([view, name]) => [`view=${view}`, place(name)]),
   ...["revisions", "watchers"].map((name) => [`view=${name}`, tab("store")]),
   ...["log", "storage", "checks", "time"].map((name) => [`view=${name}`, tab(name)]),
   ["view=redis&world=redis=true", "#tab-sides[aria-selected=true]"],
