@@ -122,6 +122,7 @@ fn messages_adds_timers_and_moves_nothing() {
     user.enter("sim kill infra3; sim skew infra2 +2s");
     let [plain, detailed] = [false, true].map(|shows_protocol| {
         Element::document(render_component::<ClusterPicture>(Props {
+            is_log_shown: false,
             pane: PanelProps {
                 host: Host::clone(&user),
                 words: Language::En.strings(),
