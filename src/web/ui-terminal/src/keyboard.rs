@@ -63,7 +63,7 @@ fn listen(host: &Host) -> Option<[EventListener; 5]> {
     let on = |target: &EventTarget, name: &'static str| {
         let (host, viewport, full_size) = (host.clone(), viewport.clone(), full_size.clone());
         EventListener::new(target, name, move |_| {
-            _ = update(&host, &viewport, &full_size)
+            _ = update(&host, &viewport, &full_size);
         })
     };
     // An editor that is still loading gets the focus after the tap.

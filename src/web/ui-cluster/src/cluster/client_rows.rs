@@ -247,7 +247,7 @@ impl ClusterRenderer<'_> {
             }
             Source::Ended(EndedJob { run, line, .. }) => {
                 let restart = move |host: &Host| {
-                    host.run_or_defer(&active_shell_name(host), vec![line.clone()])
+                    host.run_or_defer(&active_shell_name(host), vec![line.clone()]);
                 };
                 let dismiss = move |host: &Host| {
                     host.set_panel_state(

@@ -65,7 +65,7 @@ impl ExportMenu<'_> {
     pub(super) fn render(&self) -> Html {
         let (strings, to_save) = (self.words.share(), self.shared.clone());
         let save = move |event: MouseEvent| {
-            browser::download_text_on_click(&event, &to_save.readable_script())
+            browser::download_text_on_click(&event, &to_save.readable_script());
         };
         let console_text = |shared: &SharedSession| shared.included.console_text();
         html! {
