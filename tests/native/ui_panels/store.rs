@@ -90,7 +90,7 @@ pub(crate) fn render_playground_store(view: &StoreModel, read: Option<u64>) -> S
 pub(crate) fn playground_layout(view: &StoreModel, height: f64) -> StoreLayout {
     let options = LayoutOptions {
         row_size: RowSize::Compact,
-        sets_own_height: true,
+        has_elastic_rows: true,
         ..LayoutOptions::default()
     };
     StoreLayout::new(

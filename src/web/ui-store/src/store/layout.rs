@@ -64,8 +64,8 @@ pub struct LayoutOptions {
     /// revisions instead, because its text refers to them.
     pub names_changed_fields: bool,
     pub row_size: RowSize,
-    /// Whether the page gives the diagram its [`needed_rows_height`].
-    pub sets_own_height: bool,
+    /// Whether compact rows spread out or squeeze together to fit the height that the frame gives them.
+    pub has_elastic_rows: bool,
     /// The row whose values get the spare width.
     pub selected_row: Option<usize>,
     /// Whether all rows share the spare width, instead of keeping it for later revisions.
@@ -248,7 +248,7 @@ impl StoreLayout {
                 .any(|label| label.field_width().is_some());
         let max_pitch = match (options.row_size == RowSize::Compact, is_narrow) {
             (true, true) => MIN_PITCH_FOR_NAMES_ABOVE + 4.0,
-            (true, false) if options.sets_own_height => preferred_pitch(view, ROOMY_PITCH),
+            (true, false) if options.has_elastic_rows => preferred_pitch(view, ROOMY_PITCH),
             // The name of the job that renews a lease goes above its bar.
             (true, false)
                 if view
@@ -367,7 +367,7 @@ impl StoreLayout {
         );
         let available = (self.size.h - ROWS_PADDING - lanes * watch_pitch) / rows.max(1.0);
         let name_above = if self.has_names_above { 16.0 } else { 0.0 };
-        let min_pitch = match options.sets_own_height && !self.is_narrow {
+        let min_pitch = match options.has_elastic_rows && !self.is_narrow {
             true => MIN_SQUEEZED_PITCH,
             false => MIN_ROW_PITCH,
         };

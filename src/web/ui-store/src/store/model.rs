@@ -100,7 +100,7 @@ pub(super) fn use_model_and_layout(
     let options = LayoutOptions {
         names_changed_fields: step.is_none(),
         row_size: choose_row_size(&props.store),
-        sets_own_height: props.store.is_playground,
+        has_elastic_rows: props.store.is_playground,
         selected_row: None,
         // The reader of a post cannot select a row in a figure, or in the copy of a picture.
         widens_all_rows: browser::is_recording_figure()
