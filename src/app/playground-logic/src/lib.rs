@@ -83,7 +83,7 @@ impl Subject {
         Some((key.clone(), at))
     }
 
-    /// Converts a selection to the argument of [`Session::request_trace`] and [`Session::requests`].
+    /// Converts a selection to the argument of [`Session::request_trace`].
     /// A key has a trace only if it names a revision.
     pub fn trace_target(selected: Option<&Self>) -> TraceTarget {
         let Some(subject) = selected else {
