@@ -17,7 +17,7 @@ const NAMES = {
   },
 };
 
-/** A put in Go is answered as Go prints it, and stands in its explanation in every tongue. */
+/** A put in Go prints what Go prints, and its explanation shows the request in every notation. */
 async function goAndTongues(browser, base, lang, options = {}) {
   const names = NAMES[lang];
   const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, ...options });

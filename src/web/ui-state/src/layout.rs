@@ -1,5 +1,5 @@
 //! What the user has chosen to see in the playground, and the pure reducer that changes it.
-//! [`crate::frame`] decides where it stands.
+//! [`crate::frame`] decides where it goes.
 
 /// A change to the [`Layout`].
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! Decides where each panel stands, from what is open and from the window's size.
+//! Decides where each panel goes, from what is open and from the window's size.
 //!
 //! A panel's content is no input, so it can move nothing. The places cover the frame without overlapping, and each
 //! has at least [`Place::minimum`]. `src/web/ui/src/views/frame` draws the result.
