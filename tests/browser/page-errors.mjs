@@ -1,6 +1,9 @@
 // Collects what goes wrong in a test's pages. An error that the test did not declare fails it.
 
 import assert from "node:assert/strict";
+import { setTimeout } from "node:timers/promises";
+
+import { illegibleText } from "./legibility.mjs";
 
 /** A page cancels these downloads when the user leaves or reloads it at once. */
 const BACKGROUND_FILES =
@@ -50,6 +53,18 @@ export function watchErrors(page, base) {
   });
   page.on("response", (response) => response.status() >= 400 && report(`${response.status()}: ${response.url()}`));
   return errors;
+}
+
+/** A test may have stopped a page's frames, which the legibility check waits for. */
+const LEGIBILITY_TIMEOUT_MS = 10_000;
+
+/** Counts illegible text on a page's last screen as errors. An open dialog or menu may cover the rest. */
+export async function reportIllegibleText(page) {
+  const cover = ":popover-open, dialog[open]";
+  const inspect = async () => illegibleText(page, (await page.locator(cover).count()) ? cover : "body");
+  // The test may have closed or crashed the page.
+  const problems = await Promise.race([inspect().catch(() => []), setTimeout(LEGIBILITY_TIMEOUT_MS, [], { ref: false })]);
+  lists.push(problems.map((problem) => `illegible: ${problem}`).filter((error) => !isDeclared(error)));
 }
 
 /** Ends a test. Throws if it had an undeclared error, or if an expected one did not occur. */

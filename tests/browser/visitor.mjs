@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 
 import { api, apiReady } from "./api.mjs";
 import { watchedPage } from "./browser.mjs";
+import { reportIllegibleText } from "./page-errors.mjs";
 import { assertReplayTest } from "./playwright/test-info.mjs";
 
 export const NAMES = {
@@ -381,6 +382,7 @@ export class Visitor {
   /** Ends the visit: nothing may have gone wrong on the way. */
   async leave() {
     await this.page.waitForTimeout(50);
+    await reportIllegibleText(this.page);
     const troubles = this.troubles.slice();
     await this.context.close();
     assert.deepEqual(troubles, []);

@@ -3,7 +3,7 @@
 import { test as base } from "@playwright/test";
 
 import { LAUNCH_OPTIONS, serveDist } from "../browser.mjs";
-import { checkErrors, watchErrors } from "../page-errors.mjs";
+import { checkErrors, reportIllegibleText, watchErrors } from "../page-errors.mjs";
 import { watchPlaces } from "../steadiness.mjs";
 
 export { expect } from "@playwright/test";
@@ -24,11 +24,13 @@ export const test = base.extend({
     watchErrors(page);
     await page.addInitScript(watchPlaces);
     await use(page);
+    await reportIllegibleText(page);
   },
   // A page left open would keep simulating, and slow down the tests that follow.
   checkAndClosePages: [
     async ({ browser }, use) => {
       await use();
+      for (const context of browser.contexts()) await Promise.all(context.pages().map(reportIllegibleText));
       await Promise.all(browser.contexts().map((context) => context.close()));
       checkErrors();
     },
