@@ -9,22 +9,24 @@ import { diffArrays } from "diff";
 import { parseHTML } from "linkedom"; // The document: a browser would be a heavy thing to build with.
 
 const LANGUAGES = ["en", "zh"];
-/** Windows that the tour is drawn for, with the sizes of its store and cluster pictures there.
+/** Windows that the tour is drawn for: the size of one that has the arrangement, and of its store and cluster pictures.
     The first whose query matches is used. Its drawings are scaled to fit until the app has loaded. */
+const UPRIGHT_PHONE = "(max-width: 559px), (max-width: 719px) and (orientation: portrait)";
 const LEARN_WINDOWS = [
-  ["(max-width: 620px) and (max-height: 749px)", [364, 170], [364, 188]],
-  ["(max-width: 620px)", [364, 170], [364, 368]],
-  ["(max-width: 999px)", [742, 270], [742, 595]],
-  ["(max-aspect-ratio: 149/100)", [662, 126], [662, 271]],
-  ["(min-width: 2100px) and (min-height: 900px)", [718, 981], [1198, 991]],
-  ["(min-width: 1700px) and (min-height: 900px)", [486, 655], [812, 665]],
-  ["(min-height: 800px)", [363, 539], [606, 559]],
-  ["all", [343, 352], [573, 372]],
+  ["(max-width: 620px) and (max-height: 749px) and (orientation: portrait)", [390, 664], [364, 170], [364, 188]],
+  [UPRIGHT_PHONE, [390, 844], [364, 170], [364, 368]],
+  ["(max-width: 999px) and (orientation: portrait)", [768, 1024], [742, 270], [742, 595]],
+  ["(max-width: 999px)", [844, 390], [430, 170], [430, 210]],
+  ["(max-aspect-ratio: 141/100)", [1024, 768], [662, 126], [662, 271]],
+  ["(min-width: 2100px) and (min-height: 900px)", [2048, 1152], [718, 981], [1198, 991]],
+  ["(min-width: 1700px) and (min-height: 900px)", [1536, 864], [486, 655], [812, 665]],
+  ["(min-height: 800px)", [1440, 900], [363, 539], [606, 559]],
+  ["all", [1366, 700], [343, 352], [573, 372]],
 ];
 /** Windows that the playground is drawn for: one for each arrangement of src/web/ui-state/src/frame/playground.rs,
     with the size of a window that has it. Its places then fit the whole range. */
 const PLAYGROUND_WINDOWS = [
-  ["(max-width: 559px), (max-width: 719px) and (orientation: portrait)", [390, 750]],
+  [UPRIGHT_PHONE, [390, 750]],
   ["(max-width: 999px) and (orientation: portrait)", [768, 1024]],
   ["(max-width: 719px)", [667, 375]],
   ["(max-width: 779px), (max-width: 899px) and (max-height: 423px)", [844, 390]],
@@ -123,10 +125,10 @@ async function pictureIn(mode, windows, language, dist, glue) {
   const shapes = [];
   for (const [query, ...sizes] of windows) {
     for (const [nth, [width, height]] of sizes.entries()) {
-      if (mode === "workbench") {
+      if (nth === 0) {
         Object.assign(globalThis, { innerWidth: width, innerHeight: height });
         for (const hears of listeners.resize) hears({ timeStamp: shapes.length + 1 });
-      } else observers[0].hears([{ target: document.querySelector(PICTURE_SELECTORS[nth]), contentRect: { width, height } }]);
+      } else observers[0].hears([{ target: document.querySelector(PICTURE_SELECTORS[nth - 1]), contentRect: { width, height } }]);
       await drawn();
     }
     shapes.push([query, sizes.length ? changes(tags, markup()) : []]);

@@ -1,4 +1,4 @@
-// Where the playground's panels stand. Every test's page reports a place that moves (steadiness.mjs).
+// Where the panels stand. Every test's page reports a place that moves (steadiness.mjs).
 
 import { Learner } from "./learn.mjs";
 import { illegibleText } from "./legibility.mjs";
@@ -55,6 +55,18 @@ test("layout: a phone's inspector is a sheet, which a drag pulls up and a tap pu
   await expect(user.prompt()).toBeInViewport({ ratio: 1 });
   await user.button("Shrink").tap();
   await expect(user.byTestId("store")).toBeVisible();
+  await user.leave();
+});
+
+test("layout: after one put, the playground has at most 24 controls and 25 menu items", async ({ browser, appUrl }) => {
+  const user = await open(browser, appUrl, "&mode=playground", { viewport: { width: 1366, height: 650 } });
+  await user.enter("etcdctl put hello world", "OK");
+  await expect(user.page.locator(".entry__why")).toBeVisible();
+  // The row of tabs and the row of chips are one choice each.
+  const rows = "[role=tablist], .composer__choices";
+  const controls = user.page.locator(`:is(a, button, input, select, textarea):not(.unseen, :is(${rows}) *), ${rows}`);
+  expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(24);
+  expect(await user.page.locator("[role^=menuitem]").count()).toBeLessThanOrEqual(25);
   await user.leave();
 });
 

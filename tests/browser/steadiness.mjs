@@ -1,8 +1,9 @@
-// Reports a place of the playground that moves although nothing has happened that may move one.
+// Reports a place that moves although nothing has happened that may move one.
 
 /**
  * Runs in the page, before the app. Only the window, a dragged divider, presenting, the Go editor and `view`
- * change a place. The inspector takes the console's older part, and the user pulls a sheet.
+ * change a place. The inspector takes the console's older part, and the user pulls a sheet. Beside a guide, a place also
+ * depends on the lesson, the tour's picture and the puzzle's board. A frame that scrolls has no fixed places.
  * A violation is logged as an error, which fails the test.
  */
 export function watchPlaces() {
@@ -21,11 +22,20 @@ export function watchPlaces() {
       isShown("[data-alone] [data-place=inspector]:not([inert])"),
       [...document.querySelectorAll("[data-alone] > .notice-bar")].map((notice) => notice.offsetHeight),
     ];
-    return JSON.stringify([window, dragged, presenting, typing, view, open, sharesRoom, matchMedia("print").matches]);
+    const guided = isShown("[data-place=guide]") && [
+      new URLSearchParams(location.search).get("lesson"),
+      document.querySelector(".learn").dataset.picture,
+      document.querySelector(".puzzle")?.dataset.board,
+      [":is([data-place=pictures], [data-place=store]):not([inert])", ".paste, .editor, [data-enlarged]", ".article"].map(isShown),
+      // Notices and the homework's bar stand above the frame.
+      frame.offsetTop,
+    ];
+    const isPrinted = matchMedia("print").matches;
+    return JSON.stringify([window, dragged, presenting, typing, view, open, sharesRoom, guided, isPrinted]);
   }
 
   function check() {
-    if (!frame?.isConnected) return;
+    if (!frame?.isConnected || frame.dataset.scrolls) return;
     const current = readReasons();
     if (current !== reasons) [reasons, boxes] = [current, new Map()];
     for (const place of frame.querySelectorAll(".place:not([inert], [data-sheet])")) {
@@ -42,6 +52,7 @@ export function watchPlaces() {
   // The app follows a new reason within a few frames, and a slow machine may draw in between.
   let pending = 0;
   const resizes = new ResizeObserver(() => {
+    if (!frame?.isConnected) return;
     if (readReasons() === reasons && !pending) return check();
     [reasons, boxes] = ["", new Map()];
     clearTimeout(pending);

@@ -32,11 +32,10 @@ async function members(browser, base) {
   await visitor.leave();
 }
 
-/** Whatever one chooses, the menu is gone; also when what it opened is closed. How much is said is chosen
-    by several presses. */
+/** Whatever one chooses, the menu is gone; also when what it opened is closed. */
 async function closes(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
-  const items = menu(visitor).locator("[role=menuitem]:not([data-act=telling])");
+  const items = menu(visitor).locator("[role=menuitem]");
   await open(visitor);
   const names = await items.evaluateAll((all) => all.map((it) => it.checkVisibility() && it.innerText));
   assert.ok(names.filter(Boolean).length >= 5, `only ${names}`);

@@ -119,7 +119,7 @@ async function logPages(browser, base) {
 async function largeTerminal(browser, base) {
   for (const query of ["&lesson=backup", "&task=backup-1"]) {
     const student = await Student.open(browser, base, { query });
-    await student.page.locator(".pictures[data-large-terminal=true]").waitFor({ state: "attached" });
+    await student.page.locator(".pictures[data-low]").waitFor({ state: "attached" });
     await student.page.locator("#command").fill("vi /etc/kubernetes/manifests/etcd.yaml");
     await student.page.keyboard.press("Enter");
     const lines = await student.page.locator(".editor .code").evaluate((field) => {

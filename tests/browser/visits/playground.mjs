@@ -6,7 +6,7 @@ import { api } from "../api.mjs";
 import { Learner } from "../learn.mjs";
 import { startNewCluster } from "../visitor.mjs";
 
-const isWorkbench = (learner) => learner.page.locator("html[data-mode=workbench] .learn").waitFor();
+const isWorkbench = (learner) => learner.page.locator(".console[data-usage=named-shells]").waitFor();
 
 async function throughTheApi(browser, base) {
   const learner = await Learner.open(browser, base);

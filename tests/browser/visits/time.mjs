@@ -11,13 +11,13 @@ const WORDS = {
     playhead: "Playhead", back: "Back to now", fork: "Continue from here", menu: "Menu",
     value: /^[\d.]+ s of [\d.]+ s, term 2, revision \d+$/,
     branches: "Branches", commit: "Previous commit", next: "Next commit", fit: "Fit all",
-    keys: "Keyboard shortcuts",
+    keys: "Keyboard and screen reader",
   },
   zh: {
     playhead: "播放头", back: "回到现在", fork: "从这里继续", menu: "菜单",
     value: /^第 [\d.]+ 秒，共 [\d.]+ 秒，任期 2，revision \d+$/,
     branches: "分支", commit: "上一次提交", next: "下一次提交", fit: "显示全部",
-    keys: "键盘快捷键",
+    keys: "键盘与读屏",
   },
 };
 
@@ -203,7 +203,8 @@ async function letters(browser, base) {
   await it.press("F6");
   assert.ok(!(await visitor.prompt().evaluate((field) => field === document.activeElement)));
   await visitor.button(words.menu).click();
-  await page.getByRole("menuitemcheckbox", { name: /^Single-key/ }).click();
+  await page.getByRole("menuitem", { name: words.keys }).click();
+  await page.getByRole("checkbox", { name: /^Single-key/ }).uncheck();
   await it.press("Escape");
   await it.slider.focus();
   await it.press("Space");

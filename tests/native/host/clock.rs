@@ -1,7 +1,6 @@
 //! Tests for when virtual time passes, and how fast.
 
 use playground_logic::scene::PlaygroundScene;
-use ui_base::platform::route::Mode;
 use ui_host::host::{Session, Speed, TimeState, initial_session};
 use units::{Micros, Term};
 
@@ -11,7 +10,7 @@ const SECOND: Micros = Micros::from_secs(1);
 
 #[test]
 fn new_session_runs_in_real_time() {
-    for user in [User::open(Mode::Workbench), User::in_playground()] {
+    for user in [User::with_all_options(), User::in_playground()] {
         assert_eq!(user.wait(SECOND), SECOND);
         assert_eq!(user.time_state(), TimeState::Running);
     }
@@ -19,7 +18,7 @@ fn new_session_runs_in_real_time() {
 
 #[test]
 fn command_on_a_paused_clock_starts_no_election() {
-    let user = User::in_paused_workbench();
+    let user = User::paused_with_all_options();
     user.enter("sim isolate infra1");
     user.submit("etcdctl put k v");
     user.assert_time_stands_still();
@@ -30,7 +29,7 @@ fn command_on_a_paused_clock_starts_no_election() {
 
 #[test]
 fn run_until_response_gives_up_after_a_minute() {
-    let user = User::in_paused_workbench();
+    let user = User::paused_with_all_options();
     user.submit("etcdctl --endpoints=https://127.0.0.1:2379 watch a");
     let waiting = user.screen().first(".row.waiting");
     waiting.assert_contains("Stepping, so commands wait.");
@@ -56,7 +55,7 @@ fn loop_is_never_slowed_down() {
     let user = User::in_playground();
     user.submit("for i in {1..30}; do etcdctl put k$i v >/dev/null; done; echo finished");
     user.wait_until(|| {
-        assert_eq!(user.clock().effective_speed(Mode::Learn), Speed::REAL_TIME);
+        assert_eq!(user.clock().effective_speed(false), Speed::REAL_TIME);
         !user.is_command_running()
     });
     assert_eq!(user.last_output(), "finished\n");
@@ -88,14 +87,14 @@ fn clock_runs_while_a_command_reads_the_typed_text() {
 
 #[test]
 fn workbench_clock_runs_while_the_user_types() {
-    let user = User::open(Mode::Workbench);
+    let user = User::with_all_options();
     user.set_typing(true);
     assert_eq!(user.wait(SECOND), SECOND);
 }
 
 #[test]
 fn api_command_times_out_on_a_paused_clock_until_a_quorum_returns() {
-    let user = User::in_paused_workbench();
+    let user = User::paused_with_all_options();
     for member in ["infra2", "infra3"] {
         assert_eq!(user.call_api(&format!("sim kill {member}")).exit, Some(0));
     }
@@ -212,7 +211,7 @@ fn commands_wait_while_stepping_until_play() {
 
 #[test]
 fn shared_session_opens_paused_and_answers_commands() {
-    let user = User::open(Mode::Workbench);
+    let user = User::with_all_options();
     user.open_foreign_session(initial_session::new_session());
     user.assert_time_stands_still();
     play_out(&user, "etcdctl put hello phone");

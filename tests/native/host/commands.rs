@@ -5,10 +5,7 @@ use std::{cell::RefCell, rc::Rc};
 
 use playground_logic::Command;
 use session::view::Landmark;
-use ui_base::{
-    command::{LayoutCommand, PictureTab, Splitter, UiCommand},
-    platform::route::Mode,
-};
+use ui_base::command::{LayoutCommand, PictureTab, Splitter, UiCommand};
 use ui_host::{
     active_shell::active_shell_name,
     effect::{
@@ -24,7 +21,7 @@ use super::user::User;
 
 /// Opens a paused Workbench. It counts as rendered until the second value is dropped.
 fn workbench() -> (User, Rc<Ownership>) {
-    let user = User::in_paused_workbench();
+    let user = User::paused_with_all_options();
     let ownership = user.claim(Owner::Playground);
     (user, ownership)
 }
@@ -45,7 +42,7 @@ fn recorder<T: 'static>() -> (Callback<T>, Rc<RefCell<Vec<T>>>) {
 #[test]
 fn command_for_a_component_applies_only_while_that_is_shown() {
     let (text, get) = (|| "get a".to_owned(), || Command::new("get a".to_owned()));
-    let user = User::in_paused_workbench();
+    let user = User::paused_with_all_options();
     user.enter("sim isolate infra2");
     for (command, effect) in [
         (
@@ -109,7 +106,7 @@ fn host_that_only_displays_reaches_the_prompt_of_its_page() {
 
 #[test]
 fn guide_commands_apply_only_if_the_screen_has_a_callback_for_them() {
-    let user = User::open(Mode::Learn);
+    let user = User::on_tour();
     let commands = [
         (UiCommand::Continue, GuideAction::Continue),
         (UiCommand::NextSlide, GuideAction::NextSlide),
@@ -144,7 +141,7 @@ fn guide_commands_apply_only_if_the_screen_has_a_callback_for_them() {
 #[test]
 fn playground_shortcuts_do_not_apply_elsewhere() {
     // An embedded app that shows only pictures has no playground, whatever its mode.
-    for user in [User::open(Mode::Learn), User::open(Mode::Workbench)] {
+    for user in [User::on_tour(), User::with_all_options()] {
         for command in [
             UiCommand::TogglePlayback,
             UiCommand::StepForward,
@@ -200,7 +197,7 @@ fn digit_selects_and_focuses_one_of_the_available_tabs() {
 #[test]
 fn go_program_opens_in_the_playground() {
     let source = || "package main".to_owned();
-    let effects = effects_of(&User::open(Mode::Learn), UiCommand::OpenGoProgram(source()));
+    let effects = effects_of(&User::on_tour(), UiCommand::OpenGoProgram(source()));
     assert_eq!(
         effects,
         [Effect::App(AppEffect::OpenInPlayground(source()))]
@@ -218,10 +215,12 @@ fn go_editor_is_open_after_a_reload_and_keeps_its_stored_form() {
 }
 
 #[test]
-fn shown_shell_is_opened_and_only_the_workbench_shows_it_alone() {
+fn shown_shell_is_opened_and_only_a_named_one_is_shown_alone() {
     let worker = || Some("worker".to_owned());
-    for (mode, alone) in [(Mode::Workbench, worker()), (Mode::Learn, None)] {
-        let user = User::open(mode);
+    for (user, alone) in [
+        (User::with_all_options(), worker()),
+        (User::on_tour(), None),
+    ] {
         let effects = effects_of(&user, UiCommand::ShowShell(worker()));
         assert_eq!(effects, [Effect::FilterConsole(alone)]);
         assert_eq!(active_shell_name(&user), "worker");
@@ -241,7 +240,7 @@ fn leaving_the_future_applies_only_while_looking_ahead() {
 
 #[test]
 fn healing_needs_a_fault_and_cutting_needs_two_members() {
-    let user = User::in_paused_workbench();
+    let user = User::paused_with_all_options();
     let _cluster = user.claim(Owner::Cluster);
     assert_eq!(user.handle(UiCommand::Heal), None);
     user.replace_session(Session::with_ready_cluster(sim::Config::single()));

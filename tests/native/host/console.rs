@@ -1,7 +1,6 @@
 //! How the playground chooses a shell and its endpoints for the user's commands.
 
 use session::Session;
-use ui_base::platform::route::Mode;
 use units::Micros;
 
 use super::user::{SHELL, User};
@@ -47,7 +46,7 @@ fn the_default_returns_after_undoing_the_first_command() {
 
 #[test]
 fn the_workbench_and_the_api_keep_one_member() {
-    let user = User::open(Mode::Workbench);
+    let user = User::with_all_options();
     enter(&user, "etcdctl put a 1");
     assert!(!uses_all_members(&user));
 

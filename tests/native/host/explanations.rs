@@ -4,7 +4,6 @@ use session::Seek;
 use ui_base::{
     command::{ExplanationPath, UiCommand},
     i18n::Language,
-    platform::route::Mode,
 };
 use ui_host::{effect::Owner, host::Session};
 use units::Micros;
@@ -140,7 +139,7 @@ fn lesson_shows_its_explanation_once_the_step_has_finished() {
         ),
         ("core-leases", 2, &["TTL of 20 s", "last renewal"]),
     ] {
-        let user = User::open(Mode::Learn);
+        let user = User::on_tour();
         user.open_lesson(&lesson_text(name), step);
         assert!(user.screen().all(".sequence").is_empty(), "{name}");
         finish_step(&user);
@@ -154,7 +153,7 @@ fn lesson_shows_its_explanation_once_the_step_has_finished() {
 #[test]
 fn task_offers_no_explanation() {
     for (step, is_offered) in [(2, true), (3, false)] {
-        let user = User::open(Mode::Learn);
+        let user = User::on_tour();
         user.open_lesson(&lesson_text("core-leases"), step);
         user.enter("put a 1");
         user.dispatch(UiCommand::Explain(Some(latest_entry(&user))));
@@ -163,7 +162,7 @@ fn task_offers_no_explanation() {
             [".entry__why", ".why"].map(|part| !screen.all(part).is_empty()),
             [is_offered; 2]
         );
-        user.set_mode(Mode::Workbench);
+        user.report_playground(true);
         assert!(!user.allows_explanations());
     }
 }

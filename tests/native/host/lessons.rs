@@ -1,7 +1,7 @@
 //! Tests for a lesson's screen: its clock, questions and tasks, and the reader's own commands.
 
 use session::play::Player;
-use ui_base::platform::route::Mode;
+use ui_base::platform::route::PlaygroundOptions;
 use ui_host::host::Session;
 use units::Micros;
 
@@ -27,7 +27,7 @@ pub(super) fn finish_step(user: &User) {
 #[test]
 fn time_to_think_between_steps_does_not_change_the_outcome() {
     let [hurried, thoughtful] = [Micros::ZERO, Micros::from_secs(2)].map(|pause| {
-        let user = User::open(Mode::Workbench);
+        let user = User::with_all_options();
         let lesson = user.open_lesson(include_str!("../../data/figure-8.story"), 0);
         for (index, step) in lesson.steps.iter().enumerate() {
             user.show_step(index);
@@ -44,22 +44,22 @@ fn time_to_think_between_steps_does_not_change_the_outcome() {
 
 #[test]
 fn first_command_of_a_step_closes_its_question_without_revealing_the_answer() {
-    for mode in [Mode::Learn, Mode::Workbench] {
-        let user = User::open(mode);
+    for options in [PlaygroundOptions::default(), PlaygroundOptions::ALL] {
+        let user = User::open(options);
         let lesson = user.open_lesson(&lesson_text("core-leases"), 1);
         let question = || user.screen().first(".question");
         let open_choices = || {
             let choices = question().all("input");
             choices.iter().filter(|input| !input.is_disabled()).count()
         };
-        assert_eq!(open_choices(), 3, "{mode:?}");
+        assert_eq!(open_choices(), 3, "{options:?}");
         user.run_lesson_command(0, &lesson.steps[1].lines[0])
             .expect("the command starts");
         assert!(user.transcript().contains("sleep 8"));
-        assert_eq!(open_choices(), 0, "{mode:?}");
+        assert_eq!(open_choices(), 0, "{options:?}");
         user.wait_for_clock_to_stop();
-        assert_eq!(open_choices(), 0, "{mode:?}");
-        assert!(question().all("[data-right]").is_empty(), "{mode:?}");
+        assert_eq!(open_choices(), 0, "{options:?}");
+        assert!(question().all("[data-right]").is_empty(), "{options:?}");
     }
 }
 
@@ -71,7 +71,7 @@ fn step_that_only_asks_is_not_skipped_and_keeps_its_explanation_until_it_is_answ
     let lesson = lesson::parse("lesson", &text).expect("the lesson parses");
     assert_eq!(proof::validator::validate(&lesson).err(), None);
 
-    let user = User::open(Mode::Learn);
+    let user = User::on_tour();
     user.open_lesson(&text, 0);
     let opens_at = || user.read(|session| Player::new(lesson.clone().into(), session).step());
     for step in [0, 2, 4] {
@@ -107,7 +107,7 @@ fn skip_stands_out_in_its_place_once_a_task_needs_time() {
         ("core-elections", elections, "Skip 5 s"),
         ("core-leases", leases, "Skip to expiry"),
     ] {
-        let user = User::open(Mode::Learn);
+        let user = User::on_tour();
         user.open_lesson(&lesson_text(name), 3);
         for command in commands {
             assert_eq!(user.text_of("player-button"), "Hint 1/2", "{command}");
@@ -130,7 +130,7 @@ const COLORS: &str = include_str!("../../data/colors.story");
 
 #[test]
 fn own_commands_can_reach_the_goal_and_renumber_later_steps() {
-    let mut user = User::open(Mode::Learn);
+    let mut user = User::on_tour();
     let lesson = user.open_lesson(COLORS, 3);
     user.enter("put mine 1");
     assert_eq!(user.output_of("del col --prefix"), "1\n");
@@ -152,7 +152,7 @@ fn own_commands_can_reach_the_goal_and_renumber_later_steps() {
 
 #[test]
 fn each_return_to_the_script_keeps_the_detour_as_a_branch() {
-    let mut user = User::open(Mode::Learn);
+    let mut user = User::on_tour();
     let lesson = user.open_lesson(COLORS, 4);
     let detours = by_tier(3, 200);
     for _ in 0..detours {
@@ -173,7 +173,7 @@ fn each_return_to_the_script_keeps_the_detour_as_a_branch() {
 
 #[test]
 fn entries_name_their_clients_and_the_setup_is_hidden() {
-    let user = User::open(Mode::Learn);
+    let user = User::on_tour();
     user.open_lesson(&lesson_text("core-watches"), 0);
     finish_step(&user);
     let signs = user.screen().first(".console").all(".prompt-sign");

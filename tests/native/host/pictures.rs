@@ -1,14 +1,13 @@
 //! Tests for what the store and cluster diagrams show in a running app.
 
 use session::task::Task;
-use ui_base::platform::route::Mode;
 use ui_host::host::Input;
 use units::Micros;
 
 use super::user::{SHELL, User};
 
 fn open_challenge(name: &str) -> User {
-    let user = User::open(Mode::Learn);
+    let user = User::on_tour();
     let task = Task::from_name(name).expect("the challenge exists");
     user.switch_session(|_| false, || task.open(None).ok());
     user
@@ -47,7 +46,7 @@ fn read_marks_the_folded_row_that_holds_its_keys() {
 
 #[test]
 fn two_keep_alives_have_different_labels() {
-    let user = User::open(Mode::Workbench);
+    let user = User::with_all_options();
     let keep_alive = "etcdctl lease keep-alive $(etcdctl lease grant 60 | cut -d' ' -f2)";
     let name = "shell 2".to_owned();
     user.apply(Input::OpenShell { name });

@@ -1,7 +1,6 @@
 //! Tests for the playground's *Skip* button, and for commands that only wait.
 
 use ui::views::time_bar::{find_skip_target, skip_to};
-use ui_base::platform::route::Mode;
 use ui_host::host::{PlaybackClock, Session, Speed};
 use units::Micros;
 
@@ -74,7 +73,7 @@ fn command_that_only_waits_is_not_slowed_down() {
         user.wait(Micros::from_ms(600));
         assert!(user.is_command_running(), "{fault}");
         assert_eq!(
-            user.clock().effective_speed(Mode::Learn),
+            user.clock().effective_speed(false),
             Speed::REAL_TIME,
             "{fault}"
         );

@@ -2,7 +2,7 @@
 
 use futures::executor::block_on;
 use session::play::Player;
-use ui_base::{i18n::Language, platform::route::Mode};
+use ui_base::i18n::Language;
 use ui_features::{
     link_notice::switch_session_label,
     tab::{self, Tab},
@@ -36,7 +36,7 @@ fn notices(user: &User) -> String {
 
 #[test]
 fn tour_and_playground_do_not_change_each_others_cluster() {
-    let mut user = User::open(Mode::Learn);
+    let mut user = User::on_tour();
     let title = |user: &User| Some(user.staged_player()?.stage().title.en.clone());
     while title(&user).as_deref() != Some("Attach two keys") {
         skip_stage(&user);
@@ -55,7 +55,7 @@ fn tour_and_playground_do_not_change_each_others_cluster() {
 
 #[test]
 fn tour_starts_on_a_new_cluster_after_a_command_on_its_first_screen() {
-    let user = User::open(Mode::Learn);
+    let user = User::on_tour();
     tab::stay_on_first_screen(&user);
     user.enter("etcdctl put mine 1");
     user.select_tab(Tab::Tour);
@@ -95,7 +95,7 @@ fn tour_lesson_and_playground_coexist_without_a_notice() {
 
 #[test]
 fn tour_shows_no_clock() {
-    let user = User::open(Mode::Learn);
+    let user = User::on_tour();
     skip_stage(&user);
     let tour = user.screen().by_test_id("tour");
     tour.assert_contains("Your write is safe");
@@ -106,7 +106,7 @@ fn tour_shows_no_clock() {
 #[test]
 fn lesson_has_its_own_clock() {
     for was_playing in [false, true] {
-        let user = User::open(Mode::Workbench);
+        let user = User::with_all_options();
         if !was_playing {
             user.set_clock(PlaybackClock::pause);
         }
@@ -152,7 +152,7 @@ fn notice_about_a_shared_session_appears_only_with_that_session() {
 
 #[test]
 fn script_of_an_earlier_release_says_so_until_the_notice_is_dismissed() {
-    let user = User::open(Mode::Workbench);
+    let user = User::with_all_options();
     let script = "etcdscope 6\n5s $ etcdctl put a 1\nend 6s\n";
     assert_eq!(block_on(open_link(&user, script)), Ok(true));
     let notice = user.screen().first(r#"[data-calm="true"]"#);

@@ -1,6 +1,5 @@
 //! Tests for the playback clock during a rewind, and for actions in the past.
 
-use ui_base::platform::route::Mode;
 use ui_host::host::{PlaybackClock, Seek, Session};
 use units::Micros;
 
@@ -8,7 +7,7 @@ use super::user::{SHELL, User};
 
 /// Returns a user of the Workbench who has rewound a paused session to this time.
 fn rewind_to(time: &str) -> User {
-    let user = User::in_paused_workbench();
+    let user = User::paused_with_all_options();
     user.advance(Micros::from_secs(3));
     user.submit(&format!("sim seek {time}"));
     assert!(user.is_in_past());
@@ -60,7 +59,7 @@ fn returning_to_the_present_discards_the_offer_to_fork() {
 
 #[test]
 fn returning_to_the_present_resumes_only_a_clock_that_was_playing() {
-    let user = User::open(Mode::Workbench);
+    let user = User::with_all_options();
     for was_playing in [true, false] {
         user.step_through_history(false);
         assert!(user.is_in_past());
@@ -83,7 +82,7 @@ fn app_messages(user: &User) -> String {
 
 #[test]
 fn branch_past_the_limit_is_refused_until_one_is_deleted() {
-    let user = User::in_paused_workbench();
+    let user = User::paused_with_all_options();
     for _ in 0..256 {
         user.fork();
     }
@@ -101,7 +100,7 @@ fn branch_past_the_limit_is_refused_until_one_is_deleted() {
 
 #[test]
 fn clock_stops_at_a_limit_of_the_session_and_says_so_once() {
-    let user = User::in_paused_workbench();
+    let user = User::paused_with_all_options();
     let script = "sim kill 1\nsim kill 2\nsim kill 3\nend 31535913599s\n";
     user.replace_session(Session::from_script(script).expect("the script replays"));
     for _ in 0..2 {

@@ -7,7 +7,7 @@ use session::{Report, play, view::ShellState};
 use ui::views::app::{App, Props};
 use ui_base::{
     i18n::Language,
-    platform::{announce::Verbosity, route::Mode},
+    platform::{announce::Verbosity, route::PlaygroundOptions},
     prefs::{Prefs, Theme},
 };
 use ui_features::{persistence::document, screens, tab::Tab};
@@ -38,37 +38,45 @@ impl Deref for User {
     }
 }
 
-fn new_host(mode: Mode) -> Host {
+fn new_host(options: PlaygroundOptions) -> Host {
     let host = Host::new(initial_session::new_session());
-    host.set_mode(mode);
+    host.choose_options(options);
+    host.report_playground(host.starts_in_playground());
     host
 }
 
 impl User {
-    /// Opens the app on a new cluster. The Learn view starts on the tour's first screen.
-    pub(super) fn open(mode: Mode) -> Self {
+    pub(super) fn on_tour() -> Self {
+        Self::open(PlaygroundOptions::default())
+    }
+
+    pub(super) fn with_all_options() -> Self {
+        Self::open(PlaygroundOptions::ALL)
+    }
+
+    /// Opens the app on a new cluster.
+    pub(super) fn open(options: PlaygroundOptions) -> Self {
         Self {
-            host: new_host(mode),
+            host: new_host(options),
             stored: Vec::new(),
             open: Vec::new(),
         }
     }
 
     pub(super) fn in_playground() -> Self {
-        let user = Self::open(Mode::Learn);
+        let user = Self::on_tour();
         user.select_tab(Tab::Playground);
         user
     }
 
-    pub(super) fn in_paused_workbench() -> Self {
-        let user = Self::open(Mode::Workbench);
+    pub(super) fn paused_with_all_options() -> Self {
+        let user = Self::with_all_options();
         user.set_clock(PlaybackClock::pause);
         user
     }
 
     pub(super) fn select_tab(&self, tab: Tab) {
         screens::select_tab(self, tab);
-        self.set_pauses_for_typing(tab == Tab::Playground);
     }
 
     /// Opens a lesson at the step with this index. It is opened from its text, as a custom lesson,
@@ -77,6 +85,7 @@ impl User {
         let lesson = parse("lesson", text).expect("the lesson parses");
         let session = play::open_custom_at_step(&lesson, text, step).expect("the lesson opens");
         self.switch_session(|_| false, || Some(session));
+        self.report_playground(false);
         self.ensure_step_player(&lesson);
         self.show_step(step);
         lesson
@@ -224,7 +233,7 @@ impl User {
                 speed,
             }
         });
-        self.host = new_host(self.mode());
+        self.host = new_host(self.chosen_options());
         if let Some(first) = restored.next() {
             self.host.add_restored_sessions(restored.collect());
             self.host.show_restored_session(first, true);

@@ -3,7 +3,6 @@
 use ui_base::{
     command::{ExplanationPath, UiCommand, WhatIf},
     i18n::Language,
-    platform::route::Mode,
 };
 use ui_host::host::Session;
 
@@ -94,7 +93,7 @@ fn a_write_has_a_crash_column_whose_rows_can_be_played() {
 #[test]
 fn a_lesson_offers_no_what_if() {
     for step in [2, 3] {
-        let user = User::open(Mode::Learn);
+        let user = User::on_tour();
         user.open_lesson(&lesson_text("core-leases"), step);
         let put = run(&user, "put a 1");
         assert!(!ask(&user, &put, WhatIf::Removed));

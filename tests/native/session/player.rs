@@ -32,7 +32,6 @@ pub(super) fn all_lessons() -> Vec<Lesson> {
 fn open_in_learn(lesson: &Lesson, session: Session) -> Host {
     let host = Host::new(session);
     host.set_clock(PlaybackClock::wait_for_reader);
-    host.set_mode(ui_base::platform::route::Mode::Learn);
     host.open_player(Arc::new(lesson.clone()));
     host
 }

@@ -1,8 +1,11 @@
-//! The playground's places, for everything that can be open and for windows from a small phone to a large monitor.
+//! The places of every screen, for everything that can be open and for windows from a small phone to a large monitor.
 
 use ui_base::command::{
     Alone, EdgePositions, Layout, PictureTab, Splitter, Typing,
-    frame::{Contents, Frame, GAP, Place, Rect, Size, arrange},
+    frame::{
+        self, Activity, Board, ConsoleSize, Contents, Frame, GAP, GuideKind, Guided, Lesson, Place,
+        Rect, Screen, Size, Tour,
+    },
 };
 
 /// Common sizes, and both sides of each width at which the arrangement changes.
@@ -14,6 +17,10 @@ const PHONES_ON_THEIR_SIDE: [Size; 2] = [Size::new(667, 375), Size::new(844, 390
 
 const LAPTOP: Size = Size::new(1_366, 650);
 const PHONE: Size = Size::new(390, 664);
+
+fn arrange(contents: Contents, window: Size) -> Frame {
+    frame::arrange(Screen::Playground(contents), window)
+}
 
 fn windows() -> impl Iterator<Item = Size> {
     let grid = WIDTHS.into_iter();
@@ -54,7 +61,7 @@ fn states() -> Vec<Contents> {
                 shows_result,
                 typing,
                 is_sheet_raised: Some(is_raised),
-                shows_messages: false,
+                ..Layout::default()
             };
             states.push(Contents {
                 layout,
@@ -62,6 +69,76 @@ fn states() -> Vec<Contents> {
                 has_inspector,
                 has_explanation,
             });
+        }
+    }
+    states
+}
+
+fn activities() -> Vec<Activity> {
+    use {ConsoleSize::*, GuideKind::*};
+    let mut activities = vec![Activity::Puzzle(Board::Text)];
+    for [first, second] in [[false, false], [false, true], [true, false], [true, true]] {
+        activities.extend([
+            Activity::Tour(Tour {
+                is_about_cluster: first,
+                points_at_cluster: second,
+                is_untouched: first && second,
+            }),
+            Activity::Puzzle(Board::History {
+                has_many_rows: first,
+                takes_commands: second,
+            }),
+            Activity::Puzzle(Board::Client {
+                has_cluster: first,
+                has_several_keys: second,
+            }),
+            Activity::Puzzle(Board::Cluster {
+                has_many_members: first,
+            }),
+        ]);
+    }
+    for kind in [Step, Task, Challenge, Page, Report] {
+        for console in [Small, Typed, Medium, Half, Large] {
+            activities.extend([false, true].map(|has_pictures| {
+                Activity::Lesson(Lesson {
+                    kind,
+                    console,
+                    has_pictures,
+                    upright_heights: [192, 120],
+                })
+            }));
+        }
+    }
+    activities
+}
+
+fn guided_states() -> Vec<Guided> {
+    let mut states = Vec::new();
+    for activity in activities() {
+        for typing in [None, Some(Typing::Command), Some(Typing::Code)] {
+            for bits in 0..8 {
+                let [is_console_enlarged, is_presenting, is_explaining] =
+                    [1, 2, 4].map(|bit| bits & bit != 0);
+                let layout = Layout {
+                    typing,
+                    is_console_enlarged,
+                    ..Layout::default()
+                };
+                let has_explanation = is_explaining
+                    && matches!(
+                        activity,
+                        Activity::Lesson(Lesson {
+                            kind: GuideKind::Step,
+                            ..
+                        })
+                    );
+                states.push(Guided {
+                    activity,
+                    layout,
+                    is_presenting,
+                    has_explanation,
+                });
+            }
         }
     }
     states
@@ -153,6 +230,33 @@ fn places_fill_the_frame_without_overlapping_and_have_their_minimum() {
                 let fault = find_fault(&frame, window, dragged);
                 assert_eq!(fault, None, "{window:?} {contents:?} {dragged:?}");
             }
+        }
+    }
+}
+
+#[test]
+fn places_beside_a_guide_fill_the_frame_or_follow_it_in_a_column() {
+    for guided in guided_states() {
+        for window in windows() {
+            let frame = frame::arrange(Screen::Guided(guided), window);
+            let fault = match &frame.rows[..] {
+                [] => find_fault(&frame, window, &EdgePositions::default()),
+                [first, rest @ ..] => {
+                    assert!(
+                        first.place == Place::Guide
+                            && frame.places.is_empty()
+                            && window.width < 1_000
+                    );
+                    // Above a keyboard, the picture has whatever room is left.
+                    let mut rest = rest.iter().filter(|_| !frame.is_above_keyboard);
+                    let low = rest.find(|row| {
+                        row.least_height
+                            .is_some_and(|height| height < row.place.minimum().height)
+                    });
+                    low.map(|row| format!("{row:?} is too low"))
+                }
+            };
+            assert_eq!(fault, None, "{window:?} {guided:?}");
         }
     }
 }

@@ -11,7 +11,7 @@ use super::host_after;
 /// Returns the names of the handles that `change` invalidates.
 fn invalidated_by(change: impl FnOnce(&Host)) -> Vec<&'static str> {
     let host = host_after(&["put a 1"]);
-    host.set_pauses_for_typing(true);
+    host.report_playground(true);
     let handles = || {
         [
             ("screen", host.screen_handle()),

@@ -14,7 +14,7 @@ use ui_base::{
     platform::{
         announce::Announcement,
         browser,
-        route::{Mode, Route, Screen},
+        route::{Route, Screen},
     },
 };
 use ui_cluster::i18n::ClusterStrings as _;
@@ -160,7 +160,7 @@ fn has_left_session(host: &Host) -> bool {
                 | Screen::Challenge(_)
         )
     };
-    host.mode() == Mode::Learn && !host.is_on_page_of_opening() && !shows_session()
+    !host.is_on_page_of_opening() && !shows_session()
 }
 
 /// Renders the notice bar. Screen readers announce its text, even though the bar starts out empty.

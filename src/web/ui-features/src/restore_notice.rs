@@ -11,12 +11,7 @@ use crate::{
 use ui_base::{
     components::{Button, Size, Target, Variant},
     i18n::Strings,
-    platform::{
-        announce::Announcement,
-        browser,
-        route::{Mode, Screen},
-        storage::sessions,
-    },
+    platform::{announce::Announcement, browser, route::Screen, storage::sessions},
 };
 use ui_host::host::{Host, ReplayOutcome, RestoreStatus};
 
@@ -52,9 +47,8 @@ fn status_message(host: &Host, strings: &SavedSessionStrings) -> Option<String> 
 
 /// Whether the page is a lesson, a challenge or another one that has nothing to do with the saved
 /// free-play session.
-fn is_on_other_page(host: &Host, screen: &Screen) -> bool {
-    host.mode() == Mode::Learn
-        && !matches!(screen, Screen::Start | Screen::Playground | Screen::MyWork)
+fn is_on_other_page(screen: &Screen) -> bool {
+    !matches!(screen, Screen::Start | Screen::Playground | Screen::MyWork)
 }
 
 /// Renders the notice about the saved session. The element is rendered even while empty, and its
@@ -62,7 +56,7 @@ fn is_on_other_page(host: &Host, screen: &Screen) -> bool {
 pub fn render_restore_notice(host: &Host, words: &'static Strings) -> Html {
     let (strings, status) = (words.saved_session(), host.restore_status());
     let file_prompt = database_copy::missing_file_prompt(host, words).filter(|_| {
-        status == RestoreStatus::NeedsFile && !is_on_other_page(host, &screens::current(host))
+        status == RestoreStatus::NeedsFile && !is_on_other_page(&screens::current(host))
     });
     let prompt_text = file_prompt.as_ref().map(|(text, _)| text.clone());
     let text = status_message(host, strings).or(prompt_text);

@@ -4,7 +4,7 @@ use std::net::Ipv4Addr;
 
 use ui_base::platform::{
     browser,
-    route::{Mode, Route, Screen},
+    route::{Route, Screen},
 };
 
 /// Returns the base URL for share links, without a fragment. Under `etcdscope-serve`, which only
@@ -23,7 +23,7 @@ pub(crate) fn public_url(route: &Route) -> Option<String> {
 
 /// Returns the public URL of a screen in the Learn view.
 pub(crate) fn screen_url(screen: &Screen) -> Option<String> {
-    public_url(&Route::default().with_screen(Mode::Learn, screen))
+    public_url(&Route::default().with_screen(screen))
 }
 
 /// Whether a URL works only on this machine, because it names a file or a loopback address.

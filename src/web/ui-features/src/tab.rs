@@ -6,7 +6,7 @@ use crate::presentation;
 use article::ArticleChecker;
 use lesson::{Lesson, TOUR, parse};
 use session::play::{CUSTOM_LESSON_FILE, LessonSource};
-use ui_base::platform::route::{Mode, Route, Screen};
+use ui_base::platform::route::{Route, Screen};
 use ui_host::host::{
     Drafts, Host, PlaybackClock, Session, SessionOrigin, initial_session, read_state,
 };
@@ -49,6 +49,7 @@ impl Tab {
             _ if is_staged => Self::Tour,
             "" if is_in_url(Self::Playground) => Self::Playground,
             "" if is_in_url(Self::Lessons) => Self::Lessons,
+            "" if host.starts_in_playground() => Self::Playground,
             "" if presentation::is_on() && can_start_tour(host) => Self::Lessons,
             _ if can_start_tour(host) => Self::Tour,
             _ => Self::Playground,
@@ -95,10 +96,7 @@ impl Tab {
             Self::Playground if !is_staged => leave_lesson(host),
             _ => {}
         }
-        host.set_mode(match self {
-            Self::Playground => host.playground_mode(),
-            _ => Mode::Learn,
-        });
+        host.report_playground(self == Self::Playground && !is_staged);
         host.set_panel_state(TAB_STATE_KEY, self.as_str().to_owned());
         host.set_page(None);
     }

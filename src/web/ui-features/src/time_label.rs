@@ -49,7 +49,7 @@ fn describe_time(props: &Props) -> (&'static str, String) {
     let (state, elapsed) = (host.time_state(), host.now().since(props.start));
     let is_slow = || {
         let clock = host.clock();
-        !clock.is_advancing() || clock.effective_speed(host.mode()) < Speed::REAL_TIME
+        !clock.is_advancing() || clock.effective_speed(host.has_steady_clock()) < Speed::REAL_TIME
     };
     let time = if props.is_precise && is_slow() {
         format_clock_time(elapsed)

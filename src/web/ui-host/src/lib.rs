@@ -19,7 +19,7 @@
 //!   registers a [`host::motion::use_animation`] callback. The callback gets the virtual time of
 //!   each animation frame, and sets SVG attributes or `transform` through the CSSOM on its
 //!   `NodeRef`s. Don't use `style=` in `html!`.
-//! * The mode, the selection and the layout live in [`Host::ui`]. A panel gets the selection as a
+//! * The selection and the layout live in [`Host::ui`]. A panel gets the selection as a
 //!   [`follow::SharedSelection`], and highlights its own part of the request trace.
 //! * To suggest a command, put it at the prompt with [`ui_base::command::UiCommand::ProposeCommand`]. No
 //!   panel runs a command that changes the cluster without a user action.

@@ -4,16 +4,12 @@ use playground_logic::Subject;
 use session::view::Landmark;
 
 use crate::{
-    edges::EdgePositions,
-    explanation::ExplanationPath,
-    layout::LayoutCommand,
-    targets::{Mode, Splitter},
+    edges::EdgePositions, explanation::ExplanationPath, layout::LayoutCommand, targets::Splitter,
 };
 
 /// Send one with `Host::dispatch`.
 #[derive(Clone, Debug, PartialEq)]
 pub enum UiCommand {
-    SetMode(Mode),
     /// Reports that another session has become active.
     SwitchSession,
     /// Selects a subject in every panel, or clears the selection.

@@ -1,4 +1,4 @@
-//! What the user has chosen to see in the playground, and the pure reducer that changes it.
+//! What the user has chosen to see, and the pure reducer that changes it.
 //! [`crate::frame`] decides where it goes.
 
 /// A change to the [`Layout`].
@@ -14,6 +14,10 @@ pub enum LayoutCommand {
     RaiseSheet(bool),
     /// Reports what an on-screen keyboard types into.
     ReportTyping(Option<Typing>),
+    /// Gives the console beside a guide the pictures' room, or returns it.
+    EnlargeConsole(bool),
+    /// Reports whether the console shows a file's editor or the preview of a paste.
+    ReportForm(bool),
 }
 
 /// A tab of the upper picture.
@@ -121,9 +125,16 @@ pub struct Layout {
     /// `None` until the user has moved the sheet that is open.
     pub is_sheet_raised: Option<bool>,
     pub typing: Option<Typing>,
+    pub is_console_enlarged: bool,
+    pub has_form: bool,
 }
 
 impl Layout {
+    /// Whether the console beside a guide needs the pictures' room.
+    pub const fn enlarges_console(self) -> bool {
+        self.is_console_enlarged || self.has_form
+    }
+
     #[must_use]
     pub fn reduce(mut self, command: &LayoutCommand) -> Self {
         match *command {
@@ -141,6 +152,8 @@ impl Layout {
             LayoutCommand::ShowMessages(is_shown) => self.shows_messages = is_shown,
             LayoutCommand::RaiseSheet(is_raised) => self.is_sheet_raised = Some(is_raised),
             LayoutCommand::ReportTyping(typing) => self.typing = typing,
+            LayoutCommand::EnlargeConsole(is_enlarged) => self.is_console_enlarged = is_enlarged,
+            LayoutCommand::ReportForm(has_form) => self.has_form = has_form,
         }
         self
     }

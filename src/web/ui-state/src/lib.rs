@@ -1,4 +1,4 @@
-//! What the web app shows of a session: the mode, the selection and the layout. None of it enters
+//! What the web app shows of a session: the selection and the layout. None of it enters
 //! the session's journal.
 //!
 //! [`UiState`] changes only through a [`UiCommand`], whose handlers are in `ui_host`. This crate uses
@@ -10,6 +10,7 @@ mod edges;
 mod explanation;
 pub mod frame;
 mod layout;
+mod options;
 mod state;
 mod targets;
 
@@ -17,5 +18,6 @@ pub use command::UiCommand;
 pub use edges::EdgePositions;
 pub use explanation::{ExplanationPath, WhatIf};
 pub use layout::{Alone, Layout, LayoutCommand, PictureTab, Typing};
+pub use options::PlaygroundOptions;
 pub use state::UiState;
-pub use targets::{Mode, Splitter};
+pub use targets::Splitter;

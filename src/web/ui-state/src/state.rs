@@ -6,12 +6,11 @@ use crate::{
     edges::EdgePositions,
     explanation::ExplanationPath,
     layout::{Layout, LayoutCommand, PictureTab},
-    targets::{Mode, Splitter},
+    targets::Splitter,
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct UiState {
-    mode: Mode,
     selection: Option<Subject>,
     layout: Layout,
     edges: EdgePositions,
@@ -23,10 +22,6 @@ pub struct UiState {
 }
 
 impl UiState {
-    pub fn mode(&self) -> Mode {
-        self.mode
-    }
-
     pub fn selection(&self) -> Option<&Subject> {
         self.selection.as_ref()
     }
@@ -45,10 +40,6 @@ impl UiState {
 
     pub fn shows_protocol(&self) -> bool {
         self.shows_protocol
-    }
-
-    pub fn set_mode(&mut self, mode: Mode) {
-        self.mode = mode;
     }
 
     /// Drops the choices that mean nothing in another session.

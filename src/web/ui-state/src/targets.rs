@@ -1,31 +1,5 @@
 //! The parts of the app that a command can name.
 
-/// How the shells and the clock behave. With `Workbench`, which links, iframes and the server use, the playground
-/// has named shells that start on one endpoint, and a clock that does not wait for the user.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Mode {
-    Learn,
-    #[default]
-    Workbench,
-}
-
-impl Mode {
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Learn => "learn",
-            Self::Workbench => "workbench",
-        }
-    }
-
-    pub fn from_name(name: &str) -> Self {
-        if name == "learn" {
-            Self::Learn
-        } else {
-            Self::Workbench
-        }
-    }
-}
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Splitter {
     /// The splitter between the playground's console and its pictures.

@@ -41,7 +41,7 @@ pub(crate) fn use_keyboard_tracking(host: &Host) {
     });
 }
 
-/// The playground's frame reads the layout, and `style/keyboard.css` the root element's `data-typing`.
+/// The frame reads the layout, and `style/keyboard.css` the root element's `data-typing`.
 fn report(host: &Host, typing: Option<Typing>) {
     let panel = match typing {
         Some(Typing::Code) => "editor",

@@ -11,8 +11,27 @@ mod bridge;
 pub mod i18n;
 pub mod views;
 
-use ui_base::{platform, prefs};
+use ui_base::{
+    platform::{
+        self,
+        route::{PlaygroundOptions, Route, Screen, history},
+    },
+    prefs,
+};
 use ui_host::host::{self, Host};
+
+/// Returns the options of the history entry or the URL. Without any, `choice.js` has picked a default.
+fn initial_options() -> PlaygroundOptions {
+    let default = || {
+        PlaygroundOptions::from_names(
+            &platform::browser::root_attribute("data-mode").unwrap_or_default(),
+        )
+    };
+    let stored = history::current_entry().map(|entry| entry.options);
+    stored
+        .or_else(|| Route::current().options())
+        .unwrap_or_else(default)
+}
 
 /// Starts the web app and mounts it on the document's body.
 pub fn mount() {
@@ -21,7 +40,10 @@ pub fn mount() {
     let host = Host::new(host::initial_session::new_session());
     let prefs = prefs::Prefs::load();
     prefs.apply_to_document();
-    host.set_mode(views::mode::initial_mode());
+    host.choose_options(initial_options());
+    host.report_playground(
+        host.starts_in_playground() && Route::current().screen() == Screen::Start,
+    );
     host.request_url();
     bridge::install_api(&host);
     ui_features::persistence::restore_and_start_autosave(&host);

@@ -8,6 +8,7 @@ pub mod code_editor;
 mod control;
 mod dialog;
 mod field;
+pub mod frame;
 mod menu;
 mod notice;
 mod page;

@@ -8,9 +8,10 @@ texts! {
 
     /// The label of the menu item that opens the keyboard shortcuts dialog, also used as that
     /// dialog's title.
-    shortcuts: &'static str = "Keyboard shortcuts", "键盘快捷键";
+    shortcuts: &'static str = "Keyboard and screen reader", "键盘与读屏";
+    announcements: &'static str = "Announcements", "播报内容";
 
-    /// The label of the toggle for single-key shortcuts. It is followed by `on` or `off`.
+    /// The label of the toggle for single-key shortcuts.
     single_keys: &'static str = "Single-key shortcuts", "单键快捷键";
 
     on: &'static str = "on", "开";

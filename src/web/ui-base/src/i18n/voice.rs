@@ -13,7 +13,7 @@ pub enum PresentPlayback {
 texts! {
     pub struct Voice;
 
-    /// The label of the menu item that sets which events are announced to screen readers.
+    /// The choices for which events are announced to screen readers.
     verbosity: fn(Verbosity) -> &'static str =
         |telling| match telling {
             Verbosity::All => "Screen reader: all events",

@@ -104,7 +104,7 @@ fn shell_client(
     }
     let lesson = staging.filter(|_| !session::is_numbered_shell(shell));
     let name = match lesson {
-        _ if is_own && host.is_learn_view() => pane.words.picture().you.to_owned(),
+        _ if is_own && !host.has_named_shells() => pane.words.picture().you.to_owned(),
         Some(lesson) => lesson.client_name(shell),
         None => pane.words.shell_name(shell),
     };

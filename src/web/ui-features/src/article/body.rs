@@ -14,7 +14,7 @@ use super::{
 use crate::i18n::FeatureStrings as _;
 use ::article::{Article, ArticleChecker, Block, BlockKind, BlockSpan, SpanKind, Verdict};
 use ui_base::{
-    components::{Button, Notice, Page, Shown, Size, Tone, Variant},
+    components::{Button, Notice, Page, Size, Tone, Variant},
     drawing::icon::Glyph,
     platform::announce::{self, Announcement},
 };
@@ -25,8 +25,6 @@ pub(super) struct ArticleView<'a> {
     pub(super) check: &'a CheckState,
     pub(super) shared_check: &'a Rc<RefCell<CheckState>>,
     pub(super) runner: &'a RunningSteps,
-    /// Whether the article is a panel beside the cluster, instead of a page of its own.
-    pub(super) shows_terminal: &'a UseStateHandle<bool>,
     pub(super) redraw: UseForceUpdateHandle,
 }
 
@@ -39,8 +37,8 @@ impl ArticleView<'_> {
             let blocks = article.blocks.iter().enumerate();
             blocks.map(move |(index, block)| self.render_block(article, index, block))
         });
-        let is_in_panel = **self.shows_terminal;
-        let shows_terminal = self.shows_terminal.clone();
+        let is_in_panel = *self.props.shows_terminal;
+        let shows_terminal = self.props.shows_terminal.clone();
         let toggle = Callback::from(move |_| shows_terminal.set(!is_in_panel));
         let foot = html! {
             <>
@@ -56,7 +54,6 @@ impl ArticleView<'_> {
         html! {
             <Page test_id="article" {is_in_panel} heading={strings.open} text={strings.explanation}
                 guide={self.render_summary(steps)} {foot}>
-                    if !is_in_panel { <Shown name="report" /> }
                 <div class="article stack">{ for blocks }</div>
             </Page>
         }
@@ -185,7 +182,7 @@ impl ArticleView<'_> {
         let is_running = self.runner.borrow().as_ref() == Some(&steps);
         let (check, runner) = (self.shared_check.clone(), self.runner.clone());
         let (host, redraw) = (self.props.host.0.clone(), self.redraw.clone());
-        let shows_terminal = self.shows_terminal.clone();
+        let shows_terminal = self.props.shows_terminal.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             shows_terminal.set(true);
             if is_running {

@@ -25,6 +25,8 @@ pub struct Props {
     /// The article's text, as stored in the session.
     pub text: Bytes,
     pub host: StableHost,
+    /// Whether the cluster and the console are beside the article.
+    pub shows_terminal: UseStateHandle<bool>,
     /// Closes the article and returns to the user's own session.
     pub leave: Callback<MouseEvent>,
 }
@@ -36,7 +38,6 @@ pub(crate) fn Article(props: &Props) -> Html {
     let redraw = use_force_update();
     let check = use_mut_ref(CheckState::default);
     let runner = use_mut_ref(|| None);
-    let shows_terminal = use_state(|| false);
     {
         let (check, host, redraw) = (check.clone(), props.host.0.clone(), redraw.clone());
         use_effect_with(props.text.clone(), move |text| {
@@ -58,7 +59,6 @@ pub(crate) fn Article(props: &Props) -> Html {
         check: &check.borrow(),
         shared_check: &check,
         runner: &runner,
-        shows_terminal: &shows_terminal,
         redraw,
     };
     view.render()

@@ -24,7 +24,7 @@ use session::{
 };
 use ui_base::{
     assets,
-    platform::route::{LESSON_PREFIX, Mode, Param, Route, Screen},
+    platform::route::{LESSON_PREFIX, Param, Route, Screen},
 };
 use ui_host::host::{Host, Session};
 use units::StateHash;
@@ -97,7 +97,7 @@ pub(crate) async fn route_of_assignment(host: &Host) -> Option<Route> {
         ),
     };
     let screen = Screen::Homework(with_assignment_id(&name, answers.assignment()));
-    let mut route = Route::current().with_screen(Mode::Learn, &screen);
+    let mut route = Route::current().with_screen(&screen);
     if answers.hides_right_answers() {
         route = route.with(Param::Answers, HIDDEN_ANSWERS);
     }
@@ -106,7 +106,7 @@ pub(crate) async fn route_of_assignment(host: &Host) -> Option<Route> {
 
 /// Returns the link that opens a teacher's lesson for practice.
 pub(crate) async fn own_lesson_link(text: &str) -> Option<String> {
-    let url = share_url::public_url(&Route::default().with_screen(Mode::Learn, &Screen::Custom))?;
+    let url = share_url::public_url(&Route::default().with_screen(&Screen::Custom))?;
     with_lesson_text(url, text).await
 }
 

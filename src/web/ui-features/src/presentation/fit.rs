@@ -1,4 +1,4 @@
-//! Fits the text and the console to what they show, because an audience cannot scroll.
+//! Fits the text to its place, because an audience cannot scroll.
 
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
@@ -10,9 +10,9 @@ use ui_base::platform::browser;
 /// The sizes of a step's text, in percent. Below the smallest, the text scrolls.
 const TEXT_SCALES: std::ops::RangeInclusive<usize> = 70..=142;
 
-/// While presenting, fits the layout after each change of the text, the console or the window.
+/// While presenting, fits the text after each change of it or of the window.
 #[hook]
-pub fn use_fitted_layout(root: &NodeRef) {
+pub fn use_fitted_text(root: &NodeRef) {
     let (root, observer) = (root.clone(), use_mut_ref(|| None));
     use_effect_with(super::is_on(), move |is_on| {
         let listener = root
@@ -32,7 +32,6 @@ pub fn use_fitted_layout(root: &NodeRef) {
 
 fn fit() {
     if super::is_on() {
-        fit_terminal();
         fit_text();
     }
 }
@@ -67,34 +66,4 @@ fn fit_text() -> Option<()> {
         }
     }
     Some(())
-}
-
-/// Returns the height that the transcript needs for its last `commands` commands, and for any highlighted output.
-fn needed_height(shell: &Element, commands: usize) -> Option<f64> {
-    let rows = shell.query_selector_all(".row[data-kind=command]").ok()?;
-    let top = |row: Element| row.get_bounding_client_rect().top();
-    let first = top(rows
-        .get(rows.length().saturating_sub(commands as u32))?
-        .unchecked_into());
-    let first = shell
-        .query_selector(".row[data-spot]")
-        .ok()?
-        .map_or(first, top)
-        .min(first);
-    let log = shell.query_selector("[role=log]").ok()??;
-    Some(log.get_bounding_client_rect().bottom() - first)
-}
-
-/// Sets `--output` to the height at which the console shows the step's output. The CSS limits it.
-fn fit_terminal() -> Option<()> {
-    let (main, terminal) = (find(".learn main")?, find(".learn main > .terminal")?);
-    let commands = find(".pictures")
-        .and_then(|pictures| pictures.get_attribute("data-commands")?.parse().ok())
-        .unwrap_or(1);
-    let shell = terminal.query_selector(".shell").ok()??;
-    let frame = f64::from(terminal.offset_height() - shell.client_height());
-    let height = needed_height(&shell, commands).map_or(0.0, |needed| needed + frame);
-    main.style()
-        .set_property("--output", &format!("{}px", height.ceil()))
-        .ok()
 }

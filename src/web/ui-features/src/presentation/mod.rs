@@ -8,10 +8,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
-pub use fit::use_fitted_layout;
+pub use fit::use_fitted_text;
 use ui_base::platform::{
     browser,
-    route::{Mode, Param, Route, Screen, history},
+    route::{Param, Route, Screen, history},
 };
 use ui_host::host::Host;
 
@@ -56,7 +56,7 @@ pub fn toggle_handler(host: &Host) -> Callback<MouseEvent> {
             // A lecture from a link may exist only in the URL, so leaving it must not drop it.
             Some(lecture) => navigate(
                 &host,
-                &Route::current().with_screen(Mode::Learn, &Screen::Plan(lecture)),
+                &Route::current().with_screen(&Screen::Plan(lecture)),
                 true,
             ),
             None => set_on(!is_on()),

@@ -13,17 +13,15 @@ use article::ArticleChecker;
 use session::play::LessonSource;
 use ui_base::{
     i18n::Strings,
-    platform::route::{Mode, Screen},
+    platform::route::{PlaygroundOptions, Screen},
 };
 use ui_host::host::{Host, Session};
 
 /// Returns the screen that is shown or, while a URL is being opened, the one that it names.
 pub fn current(host: &Host) -> Screen {
-    let requested = host.screen_request().filter(|screen| match screen {
-        Screen::Start => false,
-        Screen::Tour { .. } | Screen::Playground => host.mode() == Mode::Learn,
-        _ => true,
-    });
+    let requested = host
+        .screen_request()
+        .filter(|screen| *screen != Screen::Start);
     requested
         .or_else(|| host.page())
         .unwrap_or_else(|| session_screen(host))
@@ -32,7 +30,6 @@ pub fn current(host: &Host) -> Screen {
 /// Returns the tab that the current screen belongs to.
 pub fn current_tab(host: &Host) -> Tab {
     match current(host) {
-        Screen::Start if host.mode() == Mode::Workbench => Tab::Playground,
         Screen::Custom if host.read(tab::custom_tour_style_lesson).is_some() => Tab::Tour,
         screen => Tab::of(&screen).unwrap_or(Tab::Tour),
     }
@@ -52,15 +49,16 @@ pub fn shared_view(host: &Host) -> Option<SharedView> {
     Some(match current(host) {
         Screen::Homework(_) => return None,
         Screen::Custom | Screen::Playground if is_homework() => return None,
-        Screen::Start if host.mode() == Mode::Workbench => SharedView::Workbench,
-        Screen::Playground => SharedView::Learn(Screen::Playground),
+        Screen::Playground => SharedView::Playground(PlaygroundOptions {
+            shows_messages: host.ui().layout().shows_messages,
+            has_one_endpoint: host.has_named_shells(),
+            has_steady_clock: host.has_steady_clock(),
+        }),
         Screen::Start if tab::has_typed_on_first_screen(host) => {
-            SharedView::Learn(Screen::Playground)
+            SharedView::Playground(PlaygroundOptions::default())
         }
         // Such a session opens its own lesson or challenge.
-        Screen::Lesson { .. } | Screen::Custom | Screen::Challenge(_) => {
-            SharedView::Learn(Screen::Start)
-        }
+        Screen::Lesson { .. } | Screen::Custom | Screen::Challenge(_) => SharedView::Activity,
         screen => shared_lecture(&screen).unwrap_or(SharedView::Page(screen)),
     })
 }
@@ -84,9 +82,6 @@ fn assignment(host: &Host) -> Option<Assignment> {
 
 /// Returns the screen that the active session has while no page covers it.
 fn session_screen(host: &Host) -> Screen {
-    if host.mode() == Mode::Workbench {
-        return activity_screen(host).unwrap_or(Screen::Start);
-    }
     match Tab::of_session(host) {
         Tab::Tour if host.read(Session::is_guided) => Screen::Custom,
         Tab::Tour => match host.staged_player().map_or(0, |player| player.index()) {
@@ -131,11 +126,7 @@ pub fn update_url(host: &Host) {
     };
     let lacks_player = match screen {
         Screen::Lesson { step, .. } => step.is_none(),
-        Screen::Start => {
-            host.mode() == Mode::Learn
-                && host.has_started_stages()
-                && host.staged_player().is_none()
-        }
+        Screen::Start => host.has_started_stages() && host.staged_player().is_none(),
         _ => false,
     };
     if !lacks_player {

@@ -9,6 +9,7 @@ use super::{
 };
 use lesson::errors::{KnownError, Mend};
 use ui_base::{
+    command::frame::GuideKind,
     components::{Button, Size},
     drawing::{
         icon::{Glyph, icon},
@@ -38,7 +39,7 @@ pub(super) fn ErrorScreen(Props { context, name }: &Props) -> Html {
     };
     let frame = Frame {
         title: error.title(),
-        has_cluster: true,
+        beside_cluster: Some(GuideKind::Page),
         ..Frame::default()
     };
     frame.render(

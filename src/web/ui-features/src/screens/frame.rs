@@ -9,7 +9,7 @@ use super::{
     files,
     lecture::Place,
     navigation,
-    pictures::Pictures,
+    pictures::LessonFrame,
     saved_progress::SavedProgress,
 };
 use crate::{
@@ -20,6 +20,7 @@ use crate::{
 use lesson::Reference;
 use session::play::Progress;
 use ui_base::{
+    command::frame::GuideKind,
     drawing::icon::{Glyph, icon},
     i18n::Strings,
     platform::{announce, browser, route::Screen},
@@ -119,8 +120,8 @@ impl Context {
 pub(super) struct Frame<'a> {
     /// The title of the browser's tab, without the app's name.
     pub title: &'a str,
-    /// Whether the cluster and the terminal are beside the screen.
-    pub has_cluster: bool,
+    /// What the screen is, if the cluster and the console are beside it.
+    pub beside_cluster: Option<GuideKind>,
     /// Whether this is the catalog, or a page with its own way back. It needs no button to the catalog.
     pub is_catalog: bool,
     /// The latest news for screen readers.
@@ -151,14 +152,12 @@ impl Frame<'_> {
                 { render_announcement(self.announcement) }
             </aside>
         };
-        html! {
-            <main data-page={(!self.has_cluster).to_string()}>
-                { panel }
-                if self.has_cluster {
-                    <Pictures pane={context.pane.clone()} visit={context.session_id} lesson={None::<Rc<_>>}
-                        seen={Rc::<Progress>::default()} is_presenting={context.is_presenting} />
-                }
-            </main>
+        match self.beside_cluster {
+            Some(kind) => html! {
+                <LessonFrame pane={context.pane.clone()} visit={context.session_id} lesson={None::<Rc<_>>}
+                    seen={Rc::<Progress>::default()} is_presenting={context.is_presenting} {kind} guide={panel} />
+            },
+            None => html! { <main data-page="true">{ panel }</main> },
         }
     }
 }

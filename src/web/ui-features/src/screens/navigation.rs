@@ -21,7 +21,7 @@ use ui_base::{
     i18n::{Language, Strings},
     platform::{
         browser,
-        route::{Mode, Param, Route, Screen, history},
+        route::{Param, Route, Screen, history},
     },
 };
 use ui_host::host::{Host, Session, SessionOrigin, initial_session};
@@ -225,28 +225,31 @@ pub fn open_url(host: &Host) {
     let is_resumed = entry
         .as_ref()
         .is_some_and(|entry| host.resume_session(&entry.session_key));
-    let screen = match (host.mode(), route.screen()) {
-        (_, screen @ (Screen::Error(_) | Screen::Sheet(_) | Screen::Editor { .. })) => screen,
+    let screen = match route.screen() {
+        screen @ (Screen::Error(_) | Screen::Sheet(_) | Screen::Editor { .. }) => screen,
         // The link's session decides what is shown.
         _ if route.has_session() => return host.set_page(None),
-        (Mode::Learn, Screen::Start) if entry.is_none() && presentation::is_on() => Screen::Catalog,
-        (_, Screen::Start) if entry.is_none() || tab::has_typed_on_first_screen(host) => {
+        Screen::Start if host.screen_in_url() == Screen::Playground => {
+            return match Tab::of_session(host) == Tab::Playground
+                || host.read(tab::is_lesson_session)
+            {
+                true => host.set_page(None),
+                false => Tab::Playground.select(host),
+            };
+        }
+        Screen::Start if entry.is_none() && presentation::is_on() => Screen::Catalog,
+        Screen::Start if entry.is_none() || tab::has_typed_on_first_screen(host) => {
             return host.set_page(None);
         }
-        (Mode::Learn, Screen::Tour { stage }) if !is_resumed => {
-            return tab::open_tour_at(host, stage);
-        }
-        (Mode::Learn, Screen::Start | Screen::Tour { .. }) => return Tab::Tour.select(host),
-        (Mode::Workbench, Screen::Start | Screen::Tour { .. } | Screen::Playground) => {
-            return host.set_page(None);
-        }
-        (Mode::Learn, Screen::Custom) if host.read(tab::custom_tour_style_lesson).is_some() => {
+        Screen::Tour { stage } if !is_resumed => return tab::open_tour_at(host, stage),
+        Screen::Start | Screen::Tour { .. } => return Tab::Tour.select(host),
+        Screen::Custom if host.read(tab::custom_tour_style_lesson).is_some() => {
             return Tab::Tour.select(host);
         }
-        (Mode::Learn, Screen::Playground) => {
+        Screen::Playground => {
             return open_playground(host, route.get(Param::Scene).filter(|_| !is_resumed));
         }
-        (_, screen) => screen,
+        screen => screen,
     };
     open_from(
         host,
@@ -279,9 +282,7 @@ pub(super) fn render_link(host: &Host, screen: Screen, class: &'static str, cont
 }
 
 fn url_of(screen: &Screen) -> String {
-    Route::current()
-        .with_screen(Mode::Learn, screen)
-        .to_string()
+    Route::current().with_screen(screen).to_string()
 }
 
 /// Returns the `target` and `onclick` of a component that links to a screen.

@@ -16,6 +16,7 @@ use crate::{
     sheet::Worksheet,
 };
 use session::sheet::Sheet;
+use ui_base::command::frame::GuideKind;
 use ui_base::platform::route::Screen;
 use ui_host::host::{Host, Session, SessionOrigin, initial_session};
 
@@ -53,7 +54,7 @@ pub(super) fn SheetScreen(Props { context, name }: &Props) -> Html {
     });
     let frame = Frame {
         title: context.words.sheet().heading,
-        has_cluster: true,
+        beside_cluster: Some(GuideKind::Page),
         ..Frame::default()
     };
     frame.render(context, body.unwrap_or_default())

@@ -163,12 +163,12 @@ async fn create_link(host: &Host, shared: SharedSession, strings: &'static Strin
     }
 }
 
-/// Copies the link, and returns the status message. With `Mode::Workbench` the link also goes into the
+/// Copies the link, and returns the status message. With named shells, the link also goes into the
 /// address bar, which otherwise names the screen.
 async fn copy_link(state: &DialogState, pending: PendingCopy, strings: &'static Strings) -> String {
-    let is_workbench = |shared: &SharedSession| shared.view == SharedView::Workbench;
+    let has_named_shells = |shared: &SharedSession| matches!(shared.view, SharedView::Playground(options) if options.has_one_endpoint);
     // Under `etcdscope-serve`, the link leads to another site.
-    let is_in_address_bar = state.shared.as_ref().is_some_and(is_workbench)
+    let is_in_address_bar = state.shared.as_ref().is_some_and(has_named_shells)
         && state.link.starts_with(&Route::default().url());
     if is_in_address_bar {
         history::update(|_| Route::parse(&state.link));

@@ -5,7 +5,7 @@ use std::pin::Pin;
 use crate::share_url;
 use ui_base::{
     i18n::Strings,
-    platform::route::{Mode, Param, Route, Screen},
+    platform::route::{Param, PlaygroundOptions, Route, Screen},
 };
 use ui_host::host::Host;
 
@@ -44,10 +44,10 @@ impl SharedLecture {
 /// What the *Share* button shares.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SharedView {
-    /// The session, with the Workbench's shells and clock. A link that names no mode opens so.
-    Workbench,
-    /// The session, on this screen of the Learn view.
-    Learn(Screen),
+    /// The session, in the playground.
+    Playground(PlaygroundOptions),
+    /// The session, which opens its own lesson or challenge.
+    Activity,
     /// A screen that does not show the user's session, such as the catalog or a stage of the tour.
     Page(Screen),
     Lecture(SharedLecture),
@@ -63,16 +63,18 @@ impl SharedView {
         let route = Route::current();
         let explanation = route.explanation();
         let route = match self {
-            Self::Workbench if explanation.is_none() => return share_url::public_base_url(),
-            Self::Workbench => route.settings().without_presentation(),
+            // A link that names no mode has all options.
+            Self::Playground(PlaygroundOptions::ALL) if explanation.is_none() => {
+                return share_url::public_base_url();
+            }
+            Self::Playground(options) => route.without_presentation().with_playground(*options),
+            Self::Activity => route.without_presentation().with_screen(&Screen::Start),
             Self::Lecture(lecture) => lecture.route(),
             // The URL may say more than the screen, but an iframe's does not follow the screen.
             Self::Page(screen) if route.screen() == *screen && !route.has_session() => {
                 route.without_presentation()
             }
-            Self::Learn(screen) | Self::Page(screen) => route
-                .without_presentation()
-                .with_screen(Mode::Learn, screen),
+            Self::Page(screen) => route.without_presentation().with_screen(screen),
         };
         share_url::public_url(&route.with_explanation(explanation.as_ref()))
     }

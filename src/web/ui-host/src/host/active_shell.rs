@@ -17,7 +17,7 @@ pub fn has_opened_shell(host: &Host) -> bool {
 
 /// Has the playground offer a choice of shells from now on.
 pub fn offer_shells(host: &Host) {
-    if host.is_playground_shown() {
+    if host.keeps_prompt_free() {
         host.set_panel_state(OPENED_STATE_KEY, "chosen".to_owned());
     }
 }
@@ -29,7 +29,7 @@ pub fn active_shell_name(host: &Host) -> String {
     let stored = host.panel_state(PANEL_STATE_KEY);
     host.read(|session| {
         let is_available = |name: &&str| {
-            let is_taken = host.is_learn_view() && session.is_shell_occupied(name);
+            let is_taken = !host.has_named_shells() && session.is_shell_occupied(name);
             let is_open = session.shell_state(name).is_some() && !session.was_shell_left(name);
             is_open && !is_taken && !host.has_single_prompt()
         };

@@ -4,7 +4,6 @@
 //! explicitly and is never read from the wall clock.
 
 use lesson::Pace;
-use ui_base::platform::route::Mode;
 use units::{Index, LeaseId, Micros};
 
 /// The ratio of virtual time to wall-clock time, in thousandths: 1,000 is real time.
@@ -21,10 +20,10 @@ impl Speed {
     pub const REAL_TIME: Self = Self(1_000);
     /// The reduced speed from the moment a command is submitted until its response arrives.
     pub const SLOW: Self = Self(50);
-    /// The reduced speed while a command runs in the Learn view, and during slow-paced lesson
+    /// The reduced speed while a command runs on a clock that is not steady, and during slow-paced lesson
     /// steps.
     const LEARN_COMMAND: Self = Self(20);
-    /// The reduced speed while vote messages are in flight in the Learn view.
+    /// The reduced speed while vote messages are in flight.
     const LEARN_ELECTION: Self = Self(8);
     /// The index of the fastest preset.
     const LAST_PRESET: usize = PRESETS.len() - 1;
@@ -364,17 +363,15 @@ impl PlaybackClock {
     }
 
     /// Returns the speed with all slowdowns and overrides applied. It is not used while
-    /// fast-forwarding. The Learn view slows a command down enough to follow each message.
-    pub fn effective_speed(&self, mode: Mode) -> Speed {
+    /// fast-forwarding. Unless the clock is steady, it slows a command down enough to follow each message.
+    pub fn effective_speed(&self, is_steady: bool) -> Speed {
         if self.has_external_clients {
             Speed::REAL_TIME
         } else if let Some(speed) = self.stage_speed {
             speed
         } else if self.is_voting {
             self.speed.min(Speed::LEARN_ELECTION)
-        } else if self.lesson_pace() == Pace::Slow
-            || (self.slowed_for.is_some() && mode == Mode::Learn)
-        {
+        } else if self.lesson_pace() == Pace::Slow || (self.slowed_for.is_some() && !is_steady) {
             self.speed.min(Speed::LEARN_COMMAND)
         } else if self.slowed_for.is_some() {
             self.speed.min(Speed::SLOW)
@@ -417,13 +414,13 @@ mod tests {
             slowed_for: slowed,
             ..PlaybackClock::default()
         };
-        assert_eq!(clock.effective_speed(Mode::Workbench), Speed(10));
+        assert_eq!(clock.effective_speed(true), Speed(10));
         assert_eq!(
             PlaybackClock {
                 speed: Speed::REAL_TIME,
                 ..clock
             }
-            .effective_speed(Mode::Workbench),
+            .effective_speed(true),
             Speed::SLOW
         );
     }

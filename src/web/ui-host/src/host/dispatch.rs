@@ -57,7 +57,6 @@ impl Host {
     /// Runs a command's handler, and returns the effects without performing them.
     pub fn handle(&self, command: UiCommand) -> Outcome {
         match command {
-            UiCommand::SetMode(mode) => self.change_ui(|ui| ui.set_mode(mode)),
             UiCommand::SwitchSession => self.change_ui(UiState::leave_session),
             UiCommand::Select(subject) => self.change_ui(|ui| ui.select(subject)),
             UiCommand::Explain(path) => self.explain(path),
@@ -183,7 +182,7 @@ impl Host {
             }
             select_shell(self, name);
         }
-        let alone = shell.filter(|_| !self.is_learn_view());
+        let alone = shell.filter(|_| self.has_named_shells());
         Some(vec![Effect::FilterConsole(alone)])
     }
 

@@ -7,7 +7,7 @@ use yew::Callback;
 
 use super::{Host, PlaybackClock, Session, Speed};
 use session::view::Traffic;
-use ui_base::platform::{browser, route::Mode};
+use ui_base::platform::browser;
 use units::Micros;
 
 const MESSAGE_SPEED: Speed = Speed(30);
@@ -29,7 +29,6 @@ impl Host {
         let host = Self::with_owners(session, self.inner.owners.clone());
         host.inner.startup_progress.set(super::STARTUP_COMPLETE);
         host.send_commands_to(Callback::noop());
-        host.set_mode(Mode::Learn);
         host.set_clock(PlaybackClock::wait_for_reader);
         host
     }

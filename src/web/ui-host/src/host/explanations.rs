@@ -8,9 +8,7 @@ impl Host {
     /// Whether the session may be explained at all. In a challenge, that could give away the answer.
     /// A lesson's own screen decides for each step, so no other screen explains a lesson's session.
     pub fn allows_explanations(&self) -> bool {
-        let is_lesson_screen = self.is_learn_view()
-            && !self.is_playground_shown()
-            && !self.is_shown(Owner::Playground);
+        let is_lesson_screen = !self.is_playground_shown() && !self.is_shown(Owner::Playground);
         self.read(Session::task).is_none() && (is_lesson_screen || !self.read(Session::is_guided))
     }
 

@@ -141,10 +141,12 @@ impl Host {
             }
             return self.advance_stage(wall, deadline);
         }
-        let awaits_votes = self.is_learn_view()
+        let awaits_votes = !self.has_steady_clock()
             && !clock.is_fast_forwarding()
             && (clock.is_voting || self.read(Session::health).election != ElectionOutlook::None);
-        let mut remaining = clock.effective_speed(self.mode()).to_virtual_time(wall);
+        let mut remaining = clock
+            .effective_speed(self.has_steady_clock())
+            .to_virtual_time(wall);
         loop {
             self.process_input_queues();
             let is_unthrottled = self.clock().is_fast_forwarding()

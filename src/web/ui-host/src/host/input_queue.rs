@@ -247,7 +247,7 @@ impl Host {
                 .map_or_else(String::new, |idle| idle.name.clone());
             return self.defer_until_fork(DeferredAction::Lines { shell, lines });
         }
-        if (idle.is_none() || self.is_learn_view()) && !self.are_all_fault_commands(&lines) {
+        if (idle.is_none() || !self.has_named_shells()) && !self.are_all_fault_commands(&lines) {
             return self.type_lines(&self.show_available_shell(), lines);
         }
         // The console shows a fault as the user's command, unless it would have to wait.
@@ -255,10 +255,10 @@ impl Host {
         let is_free = |session: &Session| {
             session.shell_state(&own) == Some(ShellState::Idle) || session.keeps_running(&own)
         };
-        if self.is_playground_shown() && self.read(is_free) {
+        if self.keeps_prompt_free() && self.read(is_free) {
             return self.type_lines(&self.show_available_shell(), lines);
         }
-        if let Some(shell) = idle.filter(|_| !self.is_playground_shown()) {
+        if let Some(shell) = idle.filter(|_| !self.keeps_prompt_free()) {
             return self.type_lines(&shell.name, lines);
         }
         for line in lines {

@@ -68,7 +68,7 @@ impl Host {
     /// In a demonstration, a command has effects after its response: the followers learn of the commit, and the next
     /// waiter takes a lock.
     fn has_playground_traffic(&self) -> bool {
-        (self.scene().is_some() || self.is_playground_shown())
+        (self.scene().is_some() || self.waits_for_typing())
             && self.read(Session::traffic) != Traffic::Quiet
     }
 

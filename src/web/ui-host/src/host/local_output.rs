@@ -31,9 +31,9 @@ impl Host {
     /// Returns the app's own lines up to the playhead.
     pub fn local_lines(&self) -> Vec<LocalLine> {
         let (now, next_id) = (self.now(), self.read(Session::next_entry_id));
-        // In the Workbench, the `sim seek` that led into the past stays in view.
+        // With named shells, the `sim seek` that led into the past stays in view.
         let is_shown = |local: &&LocalLine| {
-            !self.is_learn_view() || (local.line.time <= now && local.next_entry <= next_id)
+            self.has_named_shells() || (local.line.time <= now && local.next_entry <= next_id)
         };
         let typed = self.inner.typed.borrow();
         typed.local_lines.iter().filter(is_shown).cloned().collect()

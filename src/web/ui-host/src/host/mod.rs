@@ -28,6 +28,7 @@ mod loops;
 pub mod motion;
 mod navigation;
 mod notifications;
+mod options;
 mod player;
 mod presenting;
 mod programs;
@@ -91,6 +92,7 @@ struct HostState {
     fork_offer: RefCell<Option<DeferredAction>>,
     sessions: sessions::Sessions,
     navigation: navigation::Navigation,
+    playground: options::Playground,
     ui: ui::Ui,
     owners: Rc<effect_owners::Owners>,
     driver: frame_loop::FrameLoop,
@@ -166,6 +168,7 @@ impl Host {
             attention: time_state::Attention::default(),
             fork_offer: RefCell::default(),
             navigation: navigation::Navigation::default(),
+            playground: options::Playground::default(),
             ui: ui::Ui::default(),
             owners,
             driver: frame_loop::FrameLoop::default(),
@@ -337,7 +340,7 @@ impl Host {
         AnimationFrame {
             now: self.now(),
             playing: self.is_time_advancing(),
-            speed: clock.effective_speed(self.mode()).0,
+            speed: clock.effective_speed(self.has_steady_clock()).0,
             reduced_motion: reduced,
             update_texts: true,
         }

@@ -1,24 +1,16 @@
-//! Where the user is: the view, and the page that covers the session's own screen, if any. This
-//! module only holds the page and writes both to the URL. `ui_features::screens` changes it.
+//! Where the user is: the page that covers the session's own screen, if any. This
+//! module only holds the page and writes the screen to the URL. `ui_features::screens` changes it.
 
 use std::cell::{Cell, RefCell};
 
 use super::Host;
-use ui_base::{
-    command::UiCommand,
-    platform::{
-        browser,
-        route::{
-            Mode, Param, Route, Screen,
-            history::{self, Entry},
-        },
-    },
+use ui_base::platform::route::{
+    Param, Route, Screen,
+    history::{self, Entry},
 };
 
 #[derive(Default)]
 pub(super) struct Navigation {
-    /// The mode of the playground. Every other screen has [`Mode::Learn`].
-    playground_mode: Cell<Option<Mode>>,
     page: RefCell<Option<Screen>>,
     /// The message about a screen or file that failed to open.
     error: RefCell<Option<String>>,
@@ -28,43 +20,19 @@ pub(super) struct Navigation {
     opening_id: Cell<u32>,
     page_id: Cell<u32>,
     /// The screen of the current history entry, and the session's ID. `None` before the first report.
-    shown: RefCell<Option<(Mode, Screen, u32)>>,
+    shown: RefCell<Option<(Screen, u32)>>,
 }
 
 impl Host {
-    /// Returns how the shells and the clock behave.
-    pub fn mode(&self) -> Mode {
-        if browser::is_presenting() {
-            Mode::Learn
-        } else {
-            self.ui().mode()
-        }
-    }
-
-    pub fn is_learn_view(&self) -> bool {
-        self.mode() == Mode::Learn
-    }
-
-    /// Returns [`Mode::Workbench`] if the playground has had that mode since the page was loaded.
-    pub fn playground_mode(&self) -> Mode {
-        self.inner
-            .navigation
-            .playground_mode
-            .get()
-            .unwrap_or(Mode::Learn)
-    }
-
-    /// Another mode starts on the session's own screen.
-    pub fn set_mode(&self, mode: Mode) {
-        let (navigation, shown) = (&self.inner.navigation, self.mode());
-        if mode == Mode::Workbench {
-            navigation.playground_mode.set(Some(mode));
-        }
-        self.dispatch(UiCommand::SetMode(mode));
-        if self.mode() != shown {
-            navigation.page.take();
-            navigation.error.take();
-            self.notify_navigated();
+    /// Returns the screen that the URL names. Where it names none, the options decide.
+    pub fn screen_in_url(&self) -> Screen {
+        let route = Route::current();
+        let is_tour = route.get(Param::Mode).as_deref() == Some("learn");
+        match route.screen() {
+            Screen::Start if self.starts_in_playground() && !is_tour && !route.has_session() => {
+                Screen::Playground
+            }
+            screen => screen,
         }
     }
 
@@ -127,15 +95,14 @@ impl Host {
         let navigation = &self.inner.navigation;
         self.begin_opening();
         navigation.shown.take();
-        navigation.request.replace(Some(Route::current().screen()));
+        navigation.request.replace(Some(self.screen_in_url()));
         navigation.is_request_waiting.set(true);
         self.notify_navigated();
     }
 
     /// Records what is on the screen. Another page gets a new history entry.
     pub fn report_screen(&self, screen: &Screen) {
-        let mode = self.mode();
-        let shown = Some((mode, screen.clone(), self.session_id()));
+        let shown = Some((screen.clone(), self.session_id()));
         let previous = self.inner.navigation.shown.replace(shown.clone());
         if previous == shown {
             return;
@@ -146,18 +113,16 @@ impl Host {
             && self.is_newly_opened_session_active()
             && previous
                 .as_ref()
-                .is_some_and(|(_, _, session)| *session != self.session_id());
-        let is_new_page = !is_link_page
-            && previous.is_some_and(|(previous_mode, previous, _)| {
-                previous_mode != mode || !previous.is_same_page(screen)
-            });
-        let requested = route.screen();
+                .is_some_and(|(_, session)| *session != self.session_id());
+        let is_new_page =
+            !is_link_page && previous.is_some_and(|(previous, _)| !previous.is_same_page(screen));
+        let requested = self.screen_in_url();
         let has_content = route.fragment().is_some() && !route.has(Param::Homework);
         let keeps_url = !is_new_page && (requested == *screen || has_content);
-        let route = if keeps_url {
-            route
-        } else {
-            route.with_screen(mode, screen)
+        let route = match screen {
+            _ if keeps_url => route,
+            Screen::Playground => route.with_playground(self.chosen_options()),
+            _ => route.with_screen(screen),
         };
         let route = match self
             .scene()
@@ -167,7 +132,7 @@ impl Host {
             None => route.without(Param::Scene),
         };
         let entry = Entry {
-            mode,
+            options: self.chosen_options(),
             session_key: self.session_key(),
         };
         history::write(&route, Some(&entry), is_new_page);

@@ -155,7 +155,7 @@ impl Host {
                 stamp
                     .flag(clock.is_advancing())
                     .flag(clock.auto_pauses)
-                    .flag(self.is_learn_view())
+                    .flag(self.has_named_shells())
                     .u64(clock.gave_up_after.map_or(0, |span| span.0));
             }
             PaneData::Store | PaneData::Program | PaneData::Cluster | PaneData::Whole => {

@@ -179,7 +179,7 @@ impl Host {
         self.set_clock(|clock| match after.past_inputs {
             Some(_) if before.past_inputs.is_none() => clock.pause_for_rewind(),
             Some(_) => clock.pause(),
-            None if has_moved || (clock.playing && self.is_learn_view() && !flows) => {
+            None if has_moved || (clock.playing && !flows) => {
                 clock.wait_for_reader();
             }
             None => {}

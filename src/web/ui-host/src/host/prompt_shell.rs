@@ -15,7 +15,7 @@ impl Host {
     /// Whether input for the shell `name` would have to wait indefinitely. In the playground, that is
     /// true of every job.
     pub(crate) fn is_taken(&self, name: &str) -> bool {
-        self.read(|session| match self.is_playground_shown() {
+        self.read(|session| match self.keeps_prompt_free() {
             true => session.keeps_running(name),
             false => session.is_shell_occupied(name),
         })
@@ -91,7 +91,7 @@ impl Host {
                 && !session.is_guided()
                 && !session.world().config().kubeadm
         };
-        self.is_playground_shown()
+        self.keeps_prompt_free()
             && (!self.is_foreign_session() || self.origin() == super::SessionOrigin::CustomSettings)
             && self.is_untouched()
             && self.read(is_new)

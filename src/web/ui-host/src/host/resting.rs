@@ -54,14 +54,14 @@ impl Host {
     }
 
     fn can_rest(&self) -> bool {
-        if !self.is_playground_shown() && !browser::is_off_screen() {
+        if !self.waits_for_typing() && !browser::is_off_screen() {
             return false;
         }
         let clock = self.clock();
         clock.playing
             && clock.goal_run.is_none()
             && !clock.has_external_clients
-            && clock.effective_speed(self.mode()) == Speed::REAL_TIME
+            && clock.effective_speed(self.has_steady_clock()) == Speed::REAL_TIME
             && self.are_input_queues_empty()
             && !self.read(Session::has_work_in_progress)
             && matches!(

@@ -20,7 +20,7 @@ impl Host {
 
     /// Whether the session is on the playground's clock, rather than on that of a lesson or of external clients.
     pub fn has_playground_clock(&self) -> bool {
-        (self.is_playground_shown() || !self.is_learn_view())
+        self.is_playground_shown()
             && !self.read(Session::is_guided)
             && !self.inner.clock.borrow().has_external_clients
     }

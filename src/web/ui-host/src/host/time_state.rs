@@ -33,8 +33,6 @@ pub enum TimeState {
 /// What the user is doing that the clock waits for.
 #[derive(Default)]
 pub(super) struct Attention {
-    /// Whether the screen makes the clock wait while the user types.
-    pauses_clock: Cell<bool>,
     /// Whether the focused prompt contains text.
     is_active: Cell<bool>,
     is_looking_ahead: Cell<bool>,
@@ -62,30 +60,14 @@ impl Host {
         }
     }
 
-    /// Sets whether the clock waits while the user types. A screen that turns this on must show the time label.
-    pub fn set_pauses_for_typing(&self, pauses: bool) {
-        self.inner.attention.pauses_clock.set(pauses);
-        self.request_frame();
-    }
-
     pub(super) fn is_looking_ahead(&self) -> bool {
         self.inner.attention.is_looking_ahead.get()
-    }
-
-    /// Only the playground makes the clock wait while the user types.
-    pub fn is_playground_shown(&self) -> bool {
-        self.inner.attention.pauses_clock.get()
-    }
-
-    /// Whether the user has one prompt, which moves to a new shell whenever a job takes theirs.
-    pub fn has_single_prompt(&self) -> bool {
-        self.is_playground_shown() && !super::active_shell::has_opened_shell(self)
     }
 
     /// Records whether the focused prompt contains text.
     pub fn set_typing(&self, is_typing: bool) {
         let typing = &self.inner.attention;
-        if typing.is_active.replace(is_typing) != is_typing && typing.pauses_clock.get() {
+        if typing.is_active.replace(is_typing) != is_typing && self.waits_for_typing() {
             self.notify_clock_changed();
             self.request_frame();
         }
@@ -125,13 +107,13 @@ impl Host {
             && !clock.has_external_clients
         {
             Some(TimeState::LookingAhead)
-        } else if !self.is_learn_view()
+        } else if self.has_steady_clock()
             || !clock.playing
             || clock.goal_run.is_some()
             || clock.has_external_clients
         {
             None
-        } else if typing.pauses_clock.get() && typing.is_active.get() {
+        } else if self.waits_for_typing() && typing.is_active.get() {
             (self.are_input_queues_empty() && self.read(is_at_rest))
                 .then_some(TimeState::WaitingForTyping)
         } else {

@@ -65,10 +65,10 @@ impl Host {
     pub fn try_navigate(&self, navigation: Navigation) -> Result<(), Refusal> {
         self.begin_navigation();
         let was_past = self.read(Session::is_in_past);
-        // Stepping forward doesn't resume playback, and forking does so only in the Learn view.
+        // Stepping forward doesn't resume playback, and forking does so only if the clock is not steady.
         let forward = matches!(navigation, Navigation::Seek(Seek::Forward));
-        let restores_playback =
-            !forward && (self.is_learn_view() || !matches!(navigation, Navigation::Fork { .. }));
+        let restores_playback = !forward
+            && (!self.has_steady_clock() || !matches!(navigation, Navigation::Fork { .. }));
         let result = self.navigate_session(navigation);
         match (was_past, self.read(Session::is_in_past)) {
             (false, true) => self.set_clock(PlaybackClock::pause_for_rewind),
@@ -140,7 +140,7 @@ impl Host {
             // Don't queue faults: they would be stuck behind a command that is waiting for the
             // paused clock.
             DeferredAction::Lines { lines, .. }
-                if self.is_learn_view() || self.are_all_fault_commands(&lines) =>
+                if !self.has_named_shells() || self.are_all_fault_commands(&lines) =>
             {
                 self.run_lines(lines);
             }

@@ -10,9 +10,10 @@ use ui_base::command::UiState;
 const EDITOR_STATE_KEY: &str = "go-editor";
 
 pub(super) type Ui = RefCell<UiState>;
+use ui_base::command::frame::{Activity, Guided};
 
 impl Host {
-    /// Returns the mode, the selection and the layout. Drop the result before dispatching a command.
+    /// Returns the selection and the layout. Drop the result before dispatching a command.
     pub fn ui(&self) -> Ref<'_, UiState> {
         self.inner.ui.borrow()
     }
@@ -30,6 +31,16 @@ impl Host {
             self.notify_ui_changed();
         }
         has_changed
+    }
+
+    /// Returns what the frame of a screen with a guide is arranged for.
+    pub fn guided(&self, activity: Activity) -> Guided {
+        Guided {
+            activity,
+            layout: self.ui().layout(),
+            is_presenting: ui_base::platform::browser::is_presenting(),
+            has_explanation: false,
+        }
     }
 
     /// Whether the playground shows its Go editor. This is saved with the session.

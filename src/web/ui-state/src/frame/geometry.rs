@@ -5,6 +5,7 @@
 
 use std::{fmt, rc::Rc};
 
+use super::GAP;
 use crate::{edges::EdgePositions, targets::Splitter};
 
 /// A size in sixteenths of the root font's size, which are pixels unless the type is enlarged.
@@ -41,15 +42,55 @@ pub(super) struct Divider {
     pub splitter: Option<Splitter>,
     /// The least room before it, and after its gap.
     pub room: [i32; 2],
+    /// The most room that the share gives one of the sides.
+    pub most: [Option<i32>; 2],
     pub gap: i32,
+}
+
+impl Divider {
+    /// Returns a divider that the user cannot move. `room` is the least room on each side.
+    pub(super) const fn fixed(share: i32, room: [i32; 2]) -> Self {
+        Self {
+            share,
+            splitter: None,
+            room,
+            most: [None; 2],
+            gap: GAP,
+        }
+    }
+
+    pub(super) const fn movable(splitter: Splitter, share: i32, room: [i32; 2]) -> Self {
+        Self {
+            splitter: Some(splitter),
+            ..Self::fixed(share, room)
+        }
+    }
+
+    pub(super) const fn without_gap(self) -> Self {
+        Self { gap: 0, ..self }
+    }
+
+    pub(super) const fn at_most_before(self, room: i32) -> Self {
+        Self {
+            most: [Some(room), None],
+            ..self
+        }
+    }
+
+    pub(super) const fn at_most_after(self, room: i32) -> Self {
+        Self {
+            most: [None, Some(room)],
+            ..self
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Anchor {
     Start,
     End,
-    /// A divider, and the first and the last position that it can have.
-    Divider(Rc<(Divider, Edge, Edge)>),
+    /// A divider, and the span that it divides.
+    Divider(Rc<(Divider, Span)>),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,15 +106,21 @@ impl Edge {
             Anchor::Start => 0,
             Anchor::End => extent,
             Anchor::Divider(divider) => {
-                let (divider, first, last) = &**divider;
+                let (divider, span) = &**divider;
                 let chosen = divider
                     .splitter
                     .and_then(|splitter| dragged.get(&splitter.css_property()));
                 let share = chosen.map_or(divider.share, u32::cast_signed);
+                let resolve = |edge: Self| edge.resolve(extent, dragged);
+                let [latest, earliest] = span
+                    .positions(divider.most, divider.gap)
+                    .map(|edge| edge.map(resolve));
+                let [first, last] = span.limits(divider).map(resolve);
+                let wanted = (extent * share / 1_000)
+                    .min(latest.unwrap_or(extent))
+                    .max(earliest.unwrap_or(0));
                 // As in CSS's `clamp`, the lower limit wins.
-                (extent * share / 1_000)
-                    .min(last.resolve(extent, dragged))
-                    .max(first.resolve(extent, dragged))
+                wanted.min(last).max(first)
             }
         };
         anchor + self.1
@@ -87,12 +134,18 @@ impl fmt::Display for Edge {
             Anchor::Start => f.write_str("(0%")?,
             Anchor::End => f.write_str("(100%")?,
             Anchor::Divider(divider) => {
-                let (divider, first, last) = &**divider;
+                let (divider, span) = &**divider;
                 let share = format!("{}.{}%", divider.share / 10, divider.share % 10);
                 let share = match divider.splitter {
                     Some(splitter) => format!("var({}, {share})", splitter.css_property()),
                     None => share,
                 };
+                let share = match span.positions(divider.most, divider.gap) {
+                    [Some(latest), _] => format!("min({share}, {latest})"),
+                    [_, Some(earliest)] => format!("max({share}, {earliest})"),
+                    _ => share,
+                };
+                let [first, last] = span.limits(divider);
                 write!(f, "(clamp({first}, {share}, {last})")?;
             }
         }
@@ -117,14 +170,23 @@ impl Span {
         ]
     }
 
-    fn divide(&self, divider: Divider) -> [Self; 3] {
+    /// Returns where a divider is if it leaves this room before it, and where if it leaves this room after its gap.
+    fn positions(&self, [before, after]: [Option<i32>; 2], gap: i32) -> [Option<Edge>; 2] {
+        [
+            before.map(|room| self.0.moved(room)),
+            after.map(|room| self.1.moved(-room - gap)),
+        ]
+    }
+
+    /// Returns the first and the last position that a divider can have.
+    fn limits(&self, divider: &Divider) -> [Edge; 2] {
         let [before, after] = divider.room;
-        let limits = (
-            divider,
-            self.0.moved(before),
-            self.1.moved(-after - divider.gap),
-        );
-        self.split(Edge(Anchor::Divider(Rc::new(limits)), 0), divider.gap)
+        [self.0.moved(before), self.1.moved(-after - divider.gap)]
+    }
+
+    fn divide(&self, divider: Divider) -> [Self; 3] {
+        let anchor = Anchor::Divider(Rc::new((divider, self.clone())));
+        self.split(Edge(anchor, 0), divider.gap)
     }
 }
 

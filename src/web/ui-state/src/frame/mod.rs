@@ -1,15 +1,39 @@
 //! Decides where each panel goes, from what is open and from the window's size.
 //!
 //! A panel's content is no input, so it can move nothing. The places cover the frame without overlapping, and each
-//! has at least [`Place::minimum`]. `src/web/ui/src/views/frame` draws the result.
+//! has at least [`Place::minimum`]. In a narrow window, a screen with a guide is a column of [`Row`]s instead, which
+//! scrolls as a whole. `ui_base::components::frame` draws the result.
 
+mod arranger;
 mod geometry;
+mod guided;
+mod lesson;
 mod playground;
+mod puzzle;
+mod tour;
 
 pub use geometry::{Area, Rect, Size};
-pub use playground::{Contents, arrange};
+pub use guided::{Activity, Guided};
+pub use lesson::{ConsoleSize, GuideKind, Lesson};
+pub use playground::Contents;
+pub use puzzle::Board;
+pub use tour::Tour;
 
 use crate::{layout::PictureTab, targets::Splitter};
+
+/// A screen, with what it has open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Screen {
+    Playground(Contents),
+    Guided(Guided),
+}
+
+pub fn arrange(screen: Screen, window: Size) -> Frame {
+    match screen {
+        Screen::Playground(contents) => playground::arrange(contents, window),
+        Screen::Guided(guided) => guided::arrange(guided, window),
+    }
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
@@ -26,6 +50,21 @@ pub enum Place {
     Explanation,
     /// The gap between two places, which the user can drag.
     Seam(Splitter),
+    /// The text and the buttons that lead through the tour, a lesson, a challenge or a puzzle.
+    Guide,
+    /// The console beside a guide, which has no toolbar.
+    Transcript,
+    /// The pictures that a lesson's step names.
+    Pictures,
+    Store,
+    /// The cluster beside a guide, which has no buttons.
+    Members,
+    Logs,
+    /// The store that a puzzle asks for.
+    Goal,
+    Moves,
+    /// A puzzle's code, with its patches or its editor.
+    Program,
 }
 
 impl Place {
@@ -42,6 +81,11 @@ impl Place {
             Self::TimeBar => Size::new(320, 40),
             Self::Explanation => Size::new(240, 200),
             Self::Seam(_) => Size::new(GAP, GAP),
+            Self::Guide | Self::Transcript => Size::new(240, 72),
+            Self::Pictures | Self::Store | Self::Logs | Self::Goal | Self::Program => {
+                Size::new(240, 120)
+            }
+            Self::Members | Self::Moves => Size::new(200, 96),
         }
     }
 
@@ -59,6 +103,15 @@ impl Place {
             Self::Explanation => "explanation",
             Self::Seam(Splitter::Console | Splitter::Editor) => "column-seam",
             Self::Seam(Splitter::Store) => "row-seam",
+            Self::Guide => "guide",
+            Self::Transcript => "transcript",
+            Self::Pictures => "pictures",
+            Self::Store => "store",
+            Self::Members => "members",
+            Self::Logs => "logs",
+            Self::Goal => "goal",
+            Self::Moves => "moves",
+            Self::Program => "program",
         }
     }
 }
@@ -73,10 +126,22 @@ pub struct Sheet {
     pub is_raised: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A place in a frame that scrolls. The guide is the first, but its buttons stay at the frame's bottom.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Row {
+    pub place: Place,
+    /// A row of text has none, and is as high as its text.
+    pub least_height: Option<i32>,
+    /// Its share of the room that is left.
+    pub growth: u8,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Frame {
     /// The places that are in view. The others are covered, or not open.
     pub places: Vec<(Place, Area)>,
+    /// What a frame that scrolls has instead of `places`.
+    pub rows: Vec<Row>,
     /// The room on each side. Without it, the panels reach the window's edges.
     pub margin: i32,
     /// The height below which the page scrolls, as it does when it is zoomed to 400%.
@@ -100,6 +165,10 @@ impl Frame {
             window.width - 2 * self.margin,
             self.least_height.max(window.height - Self::OUTER_HEIGHT),
         )
+    }
+
+    pub fn shows(&self, place: Place) -> bool {
+        self.area(place).is_some() || self.rows.iter().any(|row| row.place == place)
     }
 
     pub fn area(&self, place: Place) -> Option<&Area> {

@@ -3,21 +3,18 @@
 //! A wide window has the console on the left, and the tabs, their picture, the cluster and the time bar on the
 //! right. A narrow one has the pictures above the console. If two pictures do not fit, the cluster becomes a tab.
 
-use super::{Area, Frame, GAP, Place, Sheet, Size, geometry::Divider};
+use super::{
+    Area, Frame, GAP, Place, Sheet, Size,
+    arranger::{Arranger, LAPTOP_WIDTH, TABLET_WIDTH, TWO_COLUMNS_WIDTH, height_of, width_of},
+    geometry::Divider,
+};
 use crate::{
-    edges::EdgePositions,
     layout::{Alone, Layout, PictureTab, Typing},
     targets::Splitter,
 };
 
-/// The widths from which a window is no phone, and no tablet. The style sheets have the same breakpoints.
-const TABLET_WIDTH: i32 = 720;
-const LAPTOP_WIDTH: i32 = 1_000;
-/// The width from which a window on its side has two columns.
-const TWO_COLUMNS_WIDTH: i32 = 560;
 /// The width from which the right column has room for all of the time bar's controls.
 const ROOMY_TIME_BAR_WIDTH: i32 = 560;
-const MARGIN: i32 = 16;
 
 /// What the playground has open.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -28,7 +25,7 @@ pub struct Contents {
     pub has_explanation: bool,
 }
 
-pub fn arrange(contents: Contents, window: Size) -> Frame {
+pub(super) fn arrange(contents: Contents, window: Size) -> Frame {
     let Size { width, height } = window;
     let typing = contents.layout.typing.filter(|_| width < LAPTOP_WIDTH);
     let has_two_columns = width >= LAPTOP_WIDTH
@@ -39,24 +36,8 @@ pub fn arrange(contents: Contents, window: Size) -> Frame {
         (None, None) if !has_two_columns => PICTURE_HEIGHT + LOWER_HEIGHT,
         (None, _) => PICTURE_HEIGHT + height_of(Place::TimeBar),
     };
-    let frame = Frame {
-        places: Vec::new(),
-        margin: if width < TABLET_WIDTH || typing.is_some() {
-            0
-        } else {
-            MARGIN
-        },
-        least_height,
-        tab: contents.layout.tab,
-        has_cluster_tab: true,
-        sheet: None,
-        is_above_keyboard: typing.is_some(),
-    };
-    let mut arranger = Arranger {
-        size: frame.size(window),
-        frame,
-        contents,
-    };
+    let mut arranger = Arranger::new(contents, window, typing.is_some(), least_height);
+    (arranger.frame.tab, arranger.frame.has_cluster_tab) = (contents.layout.tab, true);
     match (typing, contents.layout.alone) {
         (Some(Typing::Code), _) => arranger.put(Place::Editor, Area::WHOLE),
         (Some(Typing::Command), _) => arranger.above_keyboard(has_two_columns),
@@ -67,14 +48,6 @@ pub fn arrange(contents: Contents, window: Size) -> Frame {
     arranger.frame
 }
 
-const fn width_of(place: Place) -> i32 {
-    place.minimum().width
-}
-
-const fn height_of(place: Place) -> i32 {
-    place.minimum().height
-}
-
 /// The least height of the tabs with their picture.
 const PICTURE_HEIGHT: i32 = height_of(Place::Tabs) + height_of(Place::Picture);
 
@@ -82,67 +55,7 @@ const PICTURE_HEIGHT: i32 = height_of(Place::Tabs) + height_of(Place::Picture);
 const LOWER_HEIGHT: i32 =
     height_of(Place::TimeBar) + height_of(Place::Toolbar) + height_of(Place::Console);
 
-/// Returns a divider that the user cannot move. `room` is the least room on each side.
-const fn fixed(share: i32, room: [i32; 2]) -> Divider {
-    Divider {
-        share,
-        splitter: None,
-        room,
-        gap: GAP,
-    }
-}
-
-const fn movable(splitter: Splitter, share: i32, room: [i32; 2]) -> Divider {
-    Divider {
-        splitter: Some(splitter),
-        ..fixed(share, room)
-    }
-}
-
-const fn without_gap(divider: Divider) -> Divider {
-    Divider { gap: 0, ..divider }
-}
-
-struct Arranger {
-    frame: Frame,
-    size: Size,
-    contents: Contents,
-}
-
-impl Arranger {
-    fn put(&mut self, place: Place, area: Area) {
-        self.frame.places.push((place, area));
-    }
-
-    /// Returns an area's size while no divider is dragged.
-    fn size_of(&self, area: &Area) -> Size {
-        area.resolve(self.size, &EdgePositions::default()).size
-    }
-
-    /// Whether two places fit above each other.
-    fn has_room_for(&self, area: &Area, upper: Place, lower: Place) -> bool {
-        self.size_of(area).height >= height_of(upper) + GAP + height_of(lower)
-    }
-
-    /// Puts a place over the ones that lie within its area.
-    fn cover(&mut self, place: Place, area: Area) {
-        let (size, edges) = (self.size, EdgePositions::default());
-        let own = area.resolve(size, &edges);
-        self.frame.places.retain(|(_, other)| {
-            let other = other.resolve(size, &edges);
-            !((own.left..own.left + own.size.width).contains(&other.left)
-                && (own.top..own.top + own.size.height).contains(&other.top))
-        });
-        self.put(place, area);
-    }
-
-    /// Puts two places above each other.
-    fn stack(&mut self, area: &Area, share: i32, upper: Place, lower: Place) {
-        let [above, _, below] = area.divide_rows(fixed(share, [upper, lower].map(height_of)));
-        self.put(upper, above);
-        self.put(lower, below);
-    }
-
+impl Arranger<Contents> {
     fn selected_picture(&mut self, area: Area) {
         match self.frame.tab {
             PictureTab::Cluster => self.put(Place::Cluster, area),
@@ -154,7 +67,8 @@ impl Arranger {
     fn pictures(&mut self, mut area: Area, share: Option<i32>) {
         if let Some(share) = share {
             let room = [PICTURE_HEIGHT, height_of(Place::Cluster)];
-            let [upper, seam, lower] = area.divide_rows(movable(Splitter::Store, share, room));
+            let [upper, seam, lower] =
+                area.divide_rows(Divider::movable(Splitter::Store, share, room));
             self.put(Place::Seam(Splitter::Store), seam);
             self.put(Place::Cluster, lower);
             self.frame.has_cluster_tab = false;
@@ -191,7 +105,7 @@ impl Arranger {
             true => (Splitter::Editor, 460),
             false => (Splitter::Console, 350),
         };
-        let divider = movable(splitter, share, [left_width, width_of(widest)]);
+        let divider = Divider::movable(splitter, share, [left_width, width_of(widest)]);
         let [mut left, seam, right] = whole.divide_columns(divider);
         self.put(Place::Seam(splitter), seam);
 
@@ -217,7 +131,7 @@ impl Arranger {
         match upper.filter(|_| self.has_room_for(&left, highest, Place::Console)) {
             Some(upper) => {
                 let room = [highest, Place::Console].map(height_of);
-                let [above, _, below] = left.divide_rows(fixed(share, room));
+                let [above, _, below] = left.divide_rows(Divider::fixed(share, room));
                 self.put(upper, above);
                 self.put(Place::Console, below);
             }
@@ -246,7 +160,7 @@ impl Arranger {
             true => (620, both),
             false => (480, PICTURE_HEIGHT),
         };
-        let divider = without_gap(fixed(share, [upper_height, LOWER_HEIGHT]));
+        let divider = Divider::fixed(share, [upper_height, LOWER_HEIGHT]).without_gap();
         let [upper, _, mut lower] = Area::WHOLE.divide_rows(divider);
         self.pictures(upper, has_cluster.then_some(340));
         self.put(Place::TimeBar, lower.take_top(height_of(Place::TimeBar)));
@@ -283,11 +197,12 @@ impl Arranger {
     fn above_keyboard(&mut self, has_two_columns: bool) {
         let [picture, console] = if has_two_columns {
             let room = [Place::Console, Place::Picture].map(width_of);
-            let [left, _, right] = Area::WHOLE.divide_columns(fixed(560, room));
+            let [left, _, right] = Area::WHOLE.divide_columns(Divider::fixed(560, room));
             [right, left]
         } else {
             let room = [Place::Picture, Place::Console].map(height_of);
-            let [upper, _, lower] = Area::WHOLE.divide_rows(without_gap(fixed(440, room)));
+            let [upper, _, lower] =
+                Area::WHOLE.divide_rows(Divider::fixed(440, room).without_gap());
             [upper, lower]
         };
         self.selected_picture(picture);
@@ -331,11 +246,11 @@ impl Arranger {
     fn put_inspector_beside(&mut self, area: &Area, has_two_columns: bool) -> Area {
         let [inspector, rest] = if has_two_columns {
             let room = [Place::Inspector, Place::Picture].map(width_of);
-            let [left, _, right] = area.divide_columns(fixed(380, room));
+            let [left, _, right] = area.divide_columns(Divider::fixed(380, room));
             [left, right]
         } else {
             let room = [PICTURE_HEIGHT, height_of(Place::Inspector)];
-            let [upper, _, lower] = area.divide_rows(fixed(480, room));
+            let [upper, _, lower] = area.divide_rows(Divider::fixed(480, room));
             [lower, upper]
         };
         self.put(Place::Inspector, inspector);

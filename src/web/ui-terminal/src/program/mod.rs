@@ -148,10 +148,7 @@ fn Editor(pane: &PanelProps) -> Html {
             .then(|| strings.shell_name(&run.shell));
         host.read(|session| effects::annotate_lines(session, run, shell.as_deref(), strings))
     });
-    let (is_lesson, edit_requests) = (
-        host.is_learn_view() && !host.is_playground_shown(),
-        use_state(|| 0),
-    );
+    let (is_lesson, edit_requests) = (!host.is_playground_shown(), use_state(|| 0));
     let expanded = use_mut_ref(units::Set::new);
     let (chosen_call, on_call, calls_button) = use_chosen_call(pane, shown.as_deref());
     let debugging = Debugging {

@@ -46,7 +46,7 @@ pub(super) fn run_program(host: &Host, draft: &Draft, start_paused: bool) {
     };
     if start_paused {
         host.set_clock(PlaybackClock::pause);
-    } else if host.is_playground_shown() && !host.clock().auto_pauses {
+    } else if host.waits_for_typing() && !host.clock().auto_pauses {
         // An earlier step or breakpoint has paused it.
         host.set_clock(PlaybackClock::play);
     }

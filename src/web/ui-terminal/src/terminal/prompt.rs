@@ -12,6 +12,7 @@ use yew::prelude::*;
 use super::{
     assist::PromptAssist,
     completion_notes::use_chinese_notes,
+    enlarge::OpenForm,
     events::PromptEvents,
     field::PromptField,
     listbox,
@@ -27,6 +28,7 @@ use ui_base::{
     i18n::{Language, Strings},
     platform::{announce::Announcement, browser},
 };
+use ui_host::host::StableHost;
 use ui_host::{
     effect::{Effect, Owner, PromptEffect},
     host::{Host, use_effect_owner},
@@ -298,12 +300,13 @@ fn render_pending_paste_preview(events: &PromptEvents) -> Html {
     };
     let (host, strings) = (&events.props.host, events.props.words);
     let next = host.next_available_shell(&events.props.shell);
-    render_paste_preview(&PastePreview {
+    let preview = render_paste_preview(&PastePreview {
         pasted,
         strings,
         next_shell: strings.shell_name(&next),
         actions: events.paste_actions(),
-    })
+    });
+    html! { <><OpenForm host={StableHost(host.clone())} />{ preview }</> }
 }
 
 /// Renders the Run button, which forks the timeline first while the user views the past. The prompt

@@ -27,7 +27,7 @@ use ui_host::{
 
 pub(super) struct EntryRows<'a> {
     pub host: &'a Host,
-    /// The selection. Only `Usage::Workbench` traces a command through the panels.
+    /// The selection. Only `Usage::NamedShells` traces a command through the panels.
     pub follow: Option<&'a SharedSelection>,
     pub strings: &'static Strings,
     pub shell: &'a str,

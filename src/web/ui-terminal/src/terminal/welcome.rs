@@ -58,7 +58,7 @@ pub(super) fn render_playground_welcome(host: &Host, shell: &Shell, strings: &St
 }
 
 /// Renders the same for named shells. It also names the leader, and offers other ways to start.
-pub(super) fn render_workbench_welcome(
+pub(super) fn render_named_shell_welcome(
     host: &Host,
     shell: &Shell,
     strings: &'static Strings,

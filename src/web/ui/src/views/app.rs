@@ -7,12 +7,11 @@ use crate::views::{
     effects::use_app_effects,
     embedded,
     learn::{Learn, use_saved_layout},
-    mode::use_mode,
     router::use_router,
     shortcuts::use_shortcuts,
 };
 use ui_base::{
-    platform::{announce, browser, route::Mode},
+    platform::{announce, browser},
     prefs::Prefs,
 };
 use ui_features::{
@@ -49,7 +48,6 @@ pub fn App(props: &Props) -> Html {
         })
     };
     use_app_effects(&host);
-    use_mode(&host);
     use_host_value(&host, |host| host.ui().layout());
     use_saved_layout(&host);
     use_router(&host, *prefs);
@@ -69,8 +67,8 @@ pub fn App(props: &Props) -> Html {
         render_notices(&host, &stable_pane),
         render_services(&host, &stable_pane),
     );
-    if let Some(pictures) = embedded::render_pictures(&stable_pane)
-        .filter(|_| host.playground_mode() == Mode::Workbench)
+    if let Some(pictures) =
+        embedded::render_pictures(&stable_pane).filter(|_| host.chosen_options().has_one_endpoint)
     {
         return pictures;
     }

@@ -30,11 +30,14 @@ pub(super) fn use_router(host: &Host, prefs: Prefs) {
                     return host.dispatch(UiCommand::Explain(Route::current().explanation()));
                 }
                 presentation::follow_navigation();
-                host.request_url();
                 let entry = history::current_entry();
-                if let Some(entry) = &entry {
+                let stored = entry.as_ref().map(|entry| entry.options);
+                if let Some(options) = stored.or_else(|| Route::current().options()) {
+                    host.choose_options(options);
+                }
+                host.request_url();
+                if entry.is_some() {
                     host.close_staged_player();
-                    host.set_mode(entry.mode);
                 }
                 if !entry.is_some_and(|entry| host.resume_session(&entry.session_key)) {
                     share::open_link_in_url(&host);
@@ -61,12 +64,12 @@ pub(super) fn use_router(host: &Host, prefs: Prefs) {
 fn is_only_explanation_different(host: &Host) -> bool {
     let route = Route::current();
     let is_same_session = |entry: history::Entry| {
-        entry.mode == host.mode() && entry.session_key == host.session_key()
+        entry.options == host.chosen_options() && entry.session_key == host.session_key()
     };
     route.explanation().map(|path| path.to_string())
         != host.ui().explanation().map(ToString::to_string)
         && history::current_entry().is_some_and(is_same_session)
-        && (route.has_session() || route.screen() == screens::current(host))
+        && (route.has_session() || host.screen_in_url() == screens::current(host))
 }
 
 /// Keeps the open explanation in the URL. Opening one, or one of its causes, adds a history entry, so that
@@ -99,7 +102,7 @@ fn use_url_updates(host: &Host) {
             let inputs = (
                 (host.session_id(), host.page_id(), host.player_version()),
                 (
-                    host.mode(),
+                    host.chosen_options(),
                     presentation::is_on(),
                     host.input_count() == 0,
                     host.screen_error().is_some(),

@@ -122,7 +122,7 @@ impl Player {
     pub(super) fn review_now(&mut self, session: &Session) {
         self.has_reached_goal_early = false;
         let detours = self.detours(session);
-        // The Workbench lets time pass without any input.
+        // A running clock lets time pass without any input.
         let has_waited = self.lesson.has_stages()
             && self.index > 0
             && !self.is_playing()

@@ -47,16 +47,6 @@ impl Verbosity {
             .unwrap_or_default()
     }
 
-    /// Returns the next setting in the cycle.
-    #[must_use]
-    pub const fn next(self) -> Self {
-        match self {
-            Self::All => Self::ResponsesOnly,
-            Self::ResponsesOnly => Self::Nothing,
-            Self::Nothing => Self::All,
-        }
-    }
-
     /// Whether this setting announces messages of the given kind.
     const fn allows(self, kind: AnnouncementKind) -> bool {
         match self {
@@ -125,12 +115,6 @@ pub fn announce_message(kind: AnnouncementKind, message: &str) {
     }
 }
 
-/// Sends a message to screen readers regardless of the verbosity setting. This is used to confirm a
-/// change of that setting.
-pub fn announce_unconditionally(message: &str) {
-    region::append_message(AnnouncementKind::Response, message);
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -142,15 +126,12 @@ mod tests {
             AnnouncementKind::Response,
             AnnouncementKind::Event,
         ];
-        let mut verbosity = Verbosity::default();
-        for expected in [3, 2, 0] {
+        for (verbosity, expected) in [(Verbosity::All, 3), (Verbosity::ResponsesOnly, 2), (Verbosity::Nothing, 0)] {
             assert_eq!(
                 kinds.iter().filter(|kind| verbosity.allows(**kind)).count(),
                 expected
             );
             assert_eq!(Verbosity::from_name(verbosity.as_str()), verbosity);
-            verbosity = verbosity.next();
         }
-        assert_eq!(verbosity, Verbosity::All);
     }
 }

@@ -7,13 +7,13 @@ use gloo::events::EventListener;
 use wasm_bindgen::JsValue;
 use yew::{Callback, MouseEvent};
 
-use super::{Mode, Param, Route};
+use super::{Param, PlaygroundOptions, Route};
 use crate::platform::browser::window;
 
 /// What the app stores with a history entry that it has shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    pub mode: Mode,
+    pub options: PlaygroundOptions,
     pub session_key: String,
 }
 
@@ -45,9 +45,9 @@ pub fn authority() -> Option<String> {
 /// Returns `None` if the URL was newly opened, rather than reached by Back, Forward or a reload.
 pub fn current_entry() -> Option<Entry> {
     let state = window()?.history().ok()?.state().ok()?.as_string()?;
-    let (mode, key) = state.split_once(' ')?;
+    let (options, key) = state.split_once(' ')?;
     Some(Entry {
-        mode: Mode::from_name(mode),
+        options: PlaygroundOptions::from_names(options),
         session_key: key.to_owned(),
     })
 }
@@ -58,7 +58,7 @@ pub fn write(route: &Route, entry: Option<&Entry>, is_new_page: bool) {
         return;
     };
     let state = entry.map_or(JsValue::NULL, |entry| {
-        format!("{} {}", entry.mode.as_str(), entry.session_key).into()
+        format!("{} {}", entry.options, entry.session_key).into()
     });
     drop(match is_new_page {
         true => history.push_state_with_url(&state, "", Some(&route.url())),

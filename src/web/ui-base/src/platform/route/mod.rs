@@ -13,7 +13,7 @@ use ui_state::ExplanationPath;
 
 pub use param::Param;
 pub use screen::Screen;
-pub use ui_state::Mode;
+pub use ui_state::PlaygroundOptions;
 
 /// Precedes `NAME/` and the compressed text in the link of homework. The name is repeated there so
 /// that the teacher can tell whose link was cut off.
@@ -101,6 +101,28 @@ impl Route {
         match path {
             Some(path) => self.with(Param::Why, &path.to_string()),
             None => self.without(Param::Why),
+        }
+    }
+
+    /// Returns the playground's options, if the URL decides them. A link that names no mode has all of them.
+    pub fn options(&self) -> Option<PlaygroundOptions> {
+        let mode = self.get(Param::Mode);
+        let is_decided = self.has_session() || mode.as_deref() == Some(PlaygroundOptions::ALL_NAME);
+        let implied =
+            is_decided.then(|| mode.unwrap_or_else(|| PlaygroundOptions::ALL_NAME.to_owned()));
+        Some(PlaygroundOptions::from_names(
+            &self.get(Param::Options).or(implied)?,
+        ))
+    }
+
+    /// Returns the route of the playground with these options, and with this route's settings.
+    #[must_use]
+    pub fn with_playground(self, options: PlaygroundOptions) -> Self {
+        let route = self.with_screen(&Screen::Playground);
+        match options {
+            PlaygroundOptions::ALL => route.with(Param::Mode, PlaygroundOptions::ALL_NAME),
+            _ if options == PlaygroundOptions::default() => route,
+            _ => route.with(Param::Options, &options.to_string()),
         }
     }
 

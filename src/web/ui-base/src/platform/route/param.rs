@@ -20,8 +20,8 @@ macro_rules! params {
 }
 
 // The last column is what the parameter opens, if anything. `choice.js` needs that before the app
-// has loaded, and the test below prints its list. "lessons" is a screen that both views have, and
-// "learn" one that only the Learn view has.
+// has loaded, and the test below prints its list. "workbench" is the playground with all its options,
+// "lessons" a screen of the Lessons tab, and "learn" any other screen.
 params! {
     Lang "lang" Site "",
     Theme "theme" Site "",
@@ -41,6 +41,7 @@ params! {
     Task "task" Page "lessons",
     Sheet "sheet" Page "lessons",
     Scene "scene" Page "learn",
+    Options "options" Page "learn",
     Why "why" Page "",
     Puzzle "puzzle" Page "learn",
     Moves "moves" Page "",

@@ -1,12 +1,12 @@
 //! The screens that have a URL, and their conversion to and from a [`Route`].
 
-use super::{LESSON_PREFIX, Mode, Param, Route};
+use super::{LESSON_PREFIX, Param, Route};
 use lesson::stored::current_name;
 
 /// What the app shows. Stages and steps count from 0 here, and from 1 in a URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Screen {
-    /// The first screen of the tour, or the playground with `Mode::Workbench`.
+    /// The first screen of the tour. In a URL, it is whatever the session shows.
     Start,
     Tour {
         stage: usize,
@@ -103,7 +103,7 @@ impl Route {
                 _ if self.has(Param::Work) => Screen::MyWork,
                 _ if self.has(Param::Door) => Screen::Catalog,
                 _ if self.has(Param::Gallery) => Screen::Gallery,
-                _ if self.has(Param::Scene) => Screen::Playground,
+                _ if self.has(Param::Scene) || self.has(Param::Options) => Screen::Playground,
                 Some("lessons") => Screen::Catalog,
                 Some("playground") => Screen::Playground,
                 None if self.has(Param::Lecture) => Screen::Slide,
@@ -113,8 +113,8 @@ impl Route {
 
     /// Returns the route of a screen, with this route's settings.
     #[must_use]
-    pub fn with_screen(self, mode: Mode, screen: &Screen) -> Self {
-        let route = self.settings().with(Param::Mode, mode.as_str());
+    pub fn with_screen(self, screen: &Screen) -> Self {
+        let route = self.settings().with(Param::Mode, "learn");
         let number = |index: usize| index.saturating_add(1).to_string();
         match screen {
             Screen::Start => route,

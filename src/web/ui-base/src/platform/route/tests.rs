@@ -1,6 +1,6 @@
 //! Round trips of routes and screens.
 
-use super::{Mode, Param, Route, Screen};
+use super::{Param, PlaygroundOptions, Route, Screen};
 use units::Rng;
 
 fn random_text(rng: &mut Rng) -> String {
@@ -46,9 +46,7 @@ fn every_screen_survives_printing_and_parsing_and_keeps_the_settings() {
                 from_session: number < 20,
             },
         };
-        route = route
-            .with(Param::World, &world)
-            .with_screen(Mode::Learn, &screen);
+        route = route.with(Param::World, &world).with_screen(&screen);
         let url = route.to_string();
         let parsed = Route::parse(&url);
         assert_eq!(
@@ -94,4 +92,28 @@ fn punctuation_after_a_link_changes_nothing() {
     assert!(Route::parse("?lesson=partition&present).").has(Param::Present));
     let commands = Route::parse("?run=echo+$(date)").get(Param::Run);
     assert_eq!(commands.as_deref(), Some("echo $(date)"));
+}
+
+#[test]
+fn every_combination_of_options_survives_a_url() {
+    for bits in 0..8 {
+        let [shows_messages, has_one_endpoint, has_steady_clock] =
+            [1, 2, 4].map(|bit| bits & bit != 0);
+        let options = PlaygroundOptions {
+            shows_messages,
+            has_one_endpoint,
+            has_steady_clock,
+        };
+        let url = Route::default().with_playground(options).to_string();
+        assert_eq!(
+            Route::parse(&url).options().unwrap_or_default(),
+            options,
+            "{url}"
+        );
+    }
+    assert_eq!(
+        Route::parse("?mode=workbench").options(),
+        Some(PlaygroundOptions::ALL)
+    );
+    assert_eq!(Route::parse("?mode=playground").options(), None);
 }

@@ -27,7 +27,7 @@ pub enum Key<'a> {
     Verbosity,
     /// Whether lessons show etcdctl commands or Go code.
     CodeLanguage,
-    /// The playground's mode. Only earlier releases let the user choose the Workbench's.
+    /// The default of the URL parameter `mode`. Only earlier releases let the user choose `workbench`.
     Mode,
     PanelSizes,
     /// Present if the user turned off the suggestions at the prompt.

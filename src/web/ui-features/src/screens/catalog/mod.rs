@@ -74,11 +74,7 @@ impl Catalog<'_> {
 
     fn lesson_target(&self, summary: &LessonSummary) -> Target {
         let screen = Screen::lesson(&summary.name, None);
-        Target::Route(
-            Route::current()
-                .with_screen(self.host.0.mode(), &screen)
-                .to_string(),
-        )
+        Target::Route(Route::current().with_screen(&screen).to_string())
     }
 
     fn opens_lesson(&self, summary: &LessonSummary) -> Callback<MouseEvent> {

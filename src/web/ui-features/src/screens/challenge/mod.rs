@@ -24,6 +24,7 @@ use session::{
     task::{START_TIME, Task, TaskKind, TaskResult},
 };
 use ui_base::{
+    command::frame::GuideKind,
     components::{Button, GoalState, ListRow, Notice, Shown, Size, Variant, goal_mark},
     drawing::{
         formatting::format_minutes_seconds,
@@ -106,7 +107,7 @@ pub(super) fn ChallengeScreen(context: &Context) -> Html {
     };
     let frame = Frame {
         title: view.words.catalog().challenges,
-        has_cluster: true,
+        beside_cluster: Some(GuideKind::Challenge),
         ..Frame::default()
     };
     frame.render(context, html! {
@@ -215,7 +216,7 @@ fn render_footer(view: &Challenge<'_>, task: Task) -> Html {
         },
         ..Foot::default()
     };
-    html! { <div class="challenge-foot">{ foot.render() }</div> }
+    html! { <div class="guide__bar challenge-foot">{ foot.render() }</div> }
 }
 
 /// Renders the result of a submitted challenge: whether it is solved, the time taken, unmet goals

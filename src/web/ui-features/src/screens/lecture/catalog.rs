@@ -10,7 +10,7 @@ use ui_base::{
     drawing::icon::{Glyph, icon},
     i18n::Strings,
     platform::{
-        route::{Mode, Param, Route, Screen, history},
+        route::{Param, Route, Screen, history},
         storage::saved_work::WorkKind,
     },
 };
@@ -56,7 +56,7 @@ pub(in crate::screens) fn render_lecture_list(host: &Host, words: &Strings) -> H
         let route = lecture_route(name);
         let plan = Route::current()
             .without_presentation()
-            .with_screen(Mode::Learn, &Screen::Plan(name.to_owned()));
+            .with_screen(&Screen::Plan(name.to_owned()));
         let title =
             own_title.unwrap_or_else(|| Texts::default().title(&lecture.parts[0].content, words));
         Some(html! {
@@ -86,10 +86,9 @@ pub(in crate::screens) fn render_lecture_list(host: &Host, words: &Strings) -> H
 }
 
 pub(in crate::screens) fn render_new_lecture_button(host: &Host, words: &Strings) -> Html {
-    let plan = Route::current().without_presentation().with_screen(
-        Mode::Learn,
-        &Screen::Plan(lesson::stored::EMPTY_LECTURE.to_owned()),
-    );
+    let plan = Route::current()
+        .without_presentation()
+        .with_screen(&Screen::Plan(lesson::stored::EMPTY_LECTURE.to_owned()));
     html! {
         <Button size={Size::Small} icon={Glyph::Plus} target={Target::Route(plan.to_string())} onclick={open_handler(host, plan.clone())}>
             { words.my_work().new_lecture }

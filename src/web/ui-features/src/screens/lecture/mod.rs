@@ -43,7 +43,7 @@ use ui_base::{
     i18n::Strings,
     platform::{
         browser,
-        route::{Mode, Param, Route, Screen},
+        route::{Param, Route, Screen},
     },
 };
 use ui_host::{
@@ -155,7 +155,7 @@ impl Place {
         let screen = self.screen();
         ARRIVAL.set(arrival.filter(|_| !matches!(screen, Screen::Playground | Screen::Custom)));
         let route = Route::current().with(Param::Part, &(self.index + 1).to_string());
-        presentation::navigate(host, &route.with_screen(Mode::Learn, &screen), false);
+        presentation::navigate(host, &route.with_screen(&screen), false);
     }
 
     /// Opens the next or previous part, if there is one.

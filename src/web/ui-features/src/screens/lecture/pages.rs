@@ -13,7 +13,7 @@ use crate::{
     },
 };
 use lesson::lecture::Lecture;
-use ui_base::platform::route::{Mode, Param, Route, Screen};
+use ui_base::platform::route::{Param, Route, Screen};
 use ui_host::host::Host;
 
 /// Returns the slide that a bare lecture link names. If that part is no slide, goes to its URL instead.
@@ -25,7 +25,7 @@ pub(in crate::screens) fn prepare_slide(host: &Host) -> Option<Screen> {
         None => {
             let route = Route::current();
             let plan = Screen::Plan(route.get(Param::Lecture).unwrap_or_default());
-            presentation::navigate(host, &route.with_screen(Mode::Learn, &plan), false);
+            presentation::navigate(host, &route.with_screen(&plan), false);
         }
     }
     None

@@ -1,7 +1,8 @@
 //! Decides where a step's pictures go. The whole lesson is considered, so that a panel keeps its place
 //! from step to step.
 
-use lesson::{Lesson, Picture, Step};
+use lesson::{Lesson, LessonLine, Picture, Step};
+use ui_base::command::frame::ConsoleSize;
 
 /// The heap is a detail of the store, and takes the same place.
 fn panel_of(picture: Picture) -> Picture {
@@ -88,14 +89,60 @@ pub(super) fn for_projector(
     (shown.collect(), choices)
 }
 
-/// Returns the value of `data-large-terminal`, which sets one terminal height for the whole lesson.
-pub(super) fn terminal_size(lesson: &Lesson) -> &'static str {
-    match steps_showing(lesson, Picture::Terminal) {
-        0 => "false",
-        // Code needs the height more than its output does.
-        steps if steps < steps_showing(lesson, Picture::Program) => "false",
-        steps if 4 * steps < 3 * lesson.steps.len() => "medium",
-        _ => "true",
+/// Returns the one size that the console has throughout a lesson.
+pub(super) fn console_size(lesson: &Lesson) -> ConsoleSize {
+    let steps = steps_showing(lesson, Picture::Terminal);
+    // Code needs the height more than its output does.
+    if steps == 0 || steps < steps_showing(lesson, Picture::Program) {
+        match lesson.steps.iter().any(|step| step.task.is_some()) {
+            true => ConsoleSize::Typed,
+            false => ConsoleSize::Small,
+        }
+    } else if 4 * steps < 3 * lesson.steps.len() {
+        ConsoleSize::Medium
+    } else {
+        ConsoleSize::Large
+    }
+}
+
+/// Returns the least height of a step's picture in an upright window.
+pub(super) fn upright_picture_height(
+    lesson: &Lesson,
+    step: &Step,
+    pictures: &[Picture],
+    members: usize,
+) -> i32 {
+    let mut lines = lesson.steps.iter().flat_map(|step| &step.lines);
+    let has = |picture| pictures.contains(&picture);
+    match step.task {
+        // A task needs its prompt in view, even below a long text.
+        Some(_) if has(Picture::Program) => 180,
+        Some(_) => 152,
+        None if has(Picture::Heap) => 368,
+        None if has(Picture::Cluster) && members > 3 => 280,
+        None if has(Picture::Cluster) => 252,
+        None if pictures == [Picture::Store]
+            && step.question.is_none()
+            && !lines.any(|line| line.text.contains("lease")) =>
+        {
+            152
+        }
+        None => 192,
+    }
+}
+
+/// Returns the least height of a step's console in an upright window.
+pub(super) fn upright_console_height(lesson: &Lesson, step: &Step) -> i32 {
+    let needs_more = |line: &LessonLine| line.shell.is_some() || line.text.contains("txn");
+    let is_about_output = step.pictures().first() == Some(&Picture::Terminal);
+    let mut targets = step.highlights.iter().map(|highlight| &highlight.target);
+    match step.task {
+        Some(_) if step.lines.iter().any(needs_more) => 216,
+        Some(_) => 176,
+        None if is_about_output || console_size(lesson) == ConsoleSize::Large => 176,
+        None if targets.any(|target| target.is_drawn_in(Picture::Terminal)) => 140,
+        // Four lines of output, and the prompt
+        None => 120,
     }
 }
 

@@ -1,5 +1,5 @@
-//! The diagrams and the terminal that the Learn view shows next to a lesson step, a challenge or an
-//! error explanation. A narrow window shows one diagram at a time, with tabs.
+//! The frame of a lesson's step, a challenge or an error's page, with the diagrams and the console beside its guide.
+//! A narrow window shows one diagram at a time, with tabs.
 
 mod arrangement;
 mod majorities;
@@ -18,7 +18,13 @@ use crate::{homework::Answers, i18n::FeatureStrings as _};
 use lesson::{Highlight, Lesson, Picture, Step, Target};
 use session::{PaneData, play::Progress};
 use ui_base::{
-    command::UiCommand, components::Segmented, drawing::spotlight::Spotlight, i18n::Strings,
+    command::{
+        UiCommand,
+        frame::{self, Activity, ConsoleSize, GuideKind, Guided, Place},
+    },
+    components::{Segmented, frame::GuidedFrame},
+    drawing::spotlight::Spotlight,
+    i18n::Strings,
     platform::browser,
 };
 use ui_cluster::{
@@ -26,7 +32,7 @@ use ui_cluster::{
     log::Log,
     redis::RedisPanel,
 };
-use ui_host::{PanelProps, use_panel_updates};
+use ui_host::{PanelProps, host::use_host_value, use_panel_updates};
 use ui_store::store::{Store, callouts::LessonPresentation, heap::LeaseHeap};
 use ui_terminal::{
     explanations::ExplanationPanel,
@@ -46,6 +52,8 @@ pub(super) struct Props {
     pub(super) lesson: Option<Rc<Lesson>>,
     pub(super) seen: Rc<Progress>,
     pub(super) is_presenting: bool,
+    pub(super) kind: GuideKind,
+    pub(super) guide: Html,
 }
 
 impl Props {
@@ -54,7 +62,7 @@ impl Props {
     }
 
     fn is_task(&self) -> bool {
-        !self.is_presenting && self.current_step().is_some_and(|step| step.task.is_some())
+        self.kind == GuideKind::Task
     }
 
     /// Whether the step is a task that is not homework, so that previews may help.
@@ -119,6 +127,34 @@ impl Props {
         })
     }
 
+    fn contents(&self, pictures: &[Picture]) -> frame::Lesson {
+        let members = self
+            .pane
+            .host
+            .read(|session| session.world().config().members.len());
+        let (console, upright_heights) = match (&self.lesson, self.current_step()) {
+            (Some(lesson), Some(step)) => (
+                arrangement::console_size(lesson),
+                [
+                    arrangement::upright_picture_height(lesson, step, pictures, members),
+                    arrangement::upright_console_height(lesson, step),
+                ],
+            ),
+            // A challenge's cluster shows what is wrong.
+            _ if self.kind == GuideKind::Challenge => (
+                ConsoleSize::Half,
+                [if members > 3 { 288 } else { 216 }, 120],
+            ),
+            _ => (ConsoleSize::Large, [0, 0]),
+        };
+        frame::Lesson {
+            kind: self.kind,
+            console,
+            has_pictures: !pictures.is_empty(),
+            upright_heights,
+        }
+    }
+
     fn render_picture(&self, picture: Picture) -> Html {
         let pane = self.pane.clone();
         match picture {
@@ -140,25 +176,23 @@ impl Props {
 }
 
 #[component]
-pub(super) fn Pictures(props: &Props) -> Html {
+pub(super) fn LessonFrame(props: &Props) -> Html {
     let (strings, spotlight) = (props.pane.words, props.spotlight());
     let named = props.current_step().map_or(&[][..], Step::pictures);
-    let (mut pictures, terminal_size) = match (&props.lesson, props.current_step()) {
-        (Some(lesson), Some(step)) => (
-            arrangement::arrange_pictures(lesson, step, props.seen.is_finished()),
-            arrangement::terminal_size(lesson),
-        ),
+    let mut pictures = match (&props.lesson, props.current_step()) {
+        (Some(lesson), Some(step)) => {
+            arrangement::arrange_pictures(lesson, step, props.seen.is_finished())
+        }
         // A manifest needs the room more than a picture of one member does.
         _ if props
             .pane
             .host
             .read(|session| session.world().config().kubeadm) =>
         {
-            (Vec::new(), "true")
+            Vec::new()
         }
-        _ => (vec![Picture::Cluster], "true"),
+        _ => vec![Picture::Cluster],
     };
-    let is_about_output = named.first() == Some(&Picture::Terminal);
     let named = named.iter().filter(|picture| pictures.contains(picture));
     let all_highlights = props
         .current_step()
@@ -196,11 +230,6 @@ pub(super) fn Pictures(props: &Props) -> Html {
     if props.is_presenting {
         (pictures, choices) = arrangement::for_projector(&pictures, current);
     }
-    // The terminal grows to show this many commands.
-    let commands = improvisation.map_or(
-        props.seen.command_runs.iter().flatten().count().clamp(1, 2),
-        |_| 2,
-    );
     use_scroll_to_highlights(props, current);
     let (offers_why, host) = (props.offers_why(), props.pane.host.clone());
     use_effect_with(props.seen.current_step, move |_| {
@@ -245,17 +274,41 @@ pub(super) fn Pictures(props: &Props) -> Html {
         .lesson
         .as_ref()
         .map(|lesson| lesson_clients(lesson, step, strings));
-    html! {
-        <ContextProvider<Spotlight> context={spotlight.clone()}>
-            <div class="pictures" data-count={pictures.len().to_string()} data-tabbed={is_tabbed.then_some("true")}
-                data-commands={commands.to_string()} data-large-terminal={terminal_size} data-output={is_about_output.to_string()}>
-                <div key={props.visit} class="picture-cards">{ for pictures.iter().map(card) }</div>
-                <div key="tabs" class="picture-tabs"><Segmented label={strings.pictures().tabs} options={titles} {selected} {onselect} /></div>
-                if offers_why { <ExplanationPanel key="why" ..props.pane.clone() /> }
-            </div>
-            <Console key={props.visit} pane={props.pane.clone()} {usage} {offers_why} clients={clients.unwrap_or_default()} />
-        </ContextProvider<Spotlight>>
-    }
+    let contents = props.contents(&pictures);
+    let (_, is_explaining) = use_host_value(&props.pane.host, |host| {
+        (host.ui().layout(), host.ui().explanation().is_some())
+    });
+    let guided = Guided {
+        has_explanation: is_explaining && offers_why,
+        ..props.pane.host.guided(Activity::Lesson(contents))
+    };
+    let is_low =
+        pictures.len() == 3 || matches!(contents.console, ConsoleSize::Half | ConsoleSize::Large);
+    let guide = Some(match step {
+        None => "page",
+        Some(_) if improvisation.is_some() => "detour",
+        Some(step) if step.task.is_some() => "task",
+        Some(_) => "step",
+    });
+    let cards = html! {
+        <div class="pictures" data-count={pictures.len().to_string()} data-tabbed={is_tabbed.then_some("true")} data-low={is_low.then_some("true")}>
+            <div key={props.visit} class="picture-cards">{ for pictures.iter().map(card) }</div>
+            <div key="tabs" class="picture-tabs"><Segmented label={strings.pictures().tabs} options={titles} {selected} {onselect} /></div>
+        </div>
+    };
+    let panels = vec![
+        (Place::Guide, props.guide.clone()),
+        (Place::Pictures, cards),
+        (
+            Place::Explanation,
+            html! { if offers_why { <ExplanationPanel ..props.pane.clone() /> } },
+        ),
+        (
+            Place::Transcript,
+            html! { <Console key={props.visit} pane={props.pane.clone()} {usage} {guide} {offers_why} clients={clients.unwrap_or_default()} /> },
+        ),
+    ];
+    html! { <ContextProvider<Spotlight> context={spotlight}><GuidedFrame {guided} {panels} /></ContextProvider<Spotlight>> }
 }
 
 /// Returns the clients that a lesson names. If `step` is a task, the user can be those of its solution.

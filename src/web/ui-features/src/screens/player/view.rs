@@ -16,12 +16,13 @@ use crate::{
     screens::{
         frame::{Context, PageTitle, render_announcement},
         library,
-        pictures::Pictures,
+        pictures::LessonFrame,
     },
 };
 use lesson::{Lesson, LessonSummary, base_lesson_name};
 use session::play::{self, LessonSource, Progress};
 use ui_base::{
+    command::frame::GuideKind,
     drawing::{memo::AlwaysEqual, prose::strip_markup},
     platform::route::{Param, Route},
 };
@@ -182,15 +183,19 @@ pub(super) fn LessonView(props: &Props) -> Html {
         .steps
         .get(step - 1)
         .is_some_and(|step| step.task.is_some());
-    html! {
-        <main data-page="false" data-step={if is_task && !props.is_presenting { "task" } else { "guided" }}>
+    let (kind, name) = match is_task && !props.is_presenting {
+        true => (GuideKind::Task, "task"),
+        false => (GuideKind::Step, "guided"),
+    };
+    let guide = html! {
+        <section class="guide player" aria-label={words.catalog().lesson} data-testid="story" data-step={name}>
             <PageTitle text={words.page_title(title)} />
-            <section class="guide player" aria-label={words.catalog().lesson} data-testid="story">
-                { props.render_error() }{ render_step_player(props, lesson) }{ render_announcement(announcement) }
-            </section>
-            <Pictures pane={props.pane.clone()} visit={props.session_id} lesson={Some(lesson.clone())}
-                seen={props.seen.clone()} is_presenting={props.is_presenting} />
-        </main>
+            { props.render_error() }{ render_step_player(props, lesson) }{ render_announcement(announcement) }
+        </section>
+    };
+    html! {
+        <LessonFrame pane={props.pane.clone()} visit={props.session_id} lesson={Some(lesson.clone())}
+            seen={props.seen.clone()} is_presenting={props.is_presenting} {kind} {guide} />
     }
 }
 

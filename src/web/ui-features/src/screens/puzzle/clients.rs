@@ -2,11 +2,17 @@
 
 use yew::prelude::*;
 
-use super::{fixes::changed_lines, level::LevelScreen};
+use super::{
+    fixes::changed_lines,
+    level::{BoardPanels, LevelScreen},
+};
 use crate::i18n::FeatureStrings as _;
 use lesson::puzzle::client_name;
 use session::play::puzzle::ClientView;
-use ui_base::drawing::{formatting::escape_bytes, prose::render_prose};
+use ui_base::{
+    command::frame::{Board, Place},
+    drawing::{formatting::escape_bytes, prose::render_prose},
+};
 use ui_store::store::{Store, callouts::LessonPresentation};
 use ui_terminal::program::snippet::render_lines;
 
@@ -17,9 +23,9 @@ fn render_badge(client: usize) -> Html {
 }
 
 impl LevelScreen<'_> {
-    pub(super) fn render_client_board(&self) -> Html {
+    pub(super) fn render_client_board(&self) -> BoardPanels {
         let (clients, puzzle) = (self.game.clients(), self.game.puzzle());
-        let has_faults = self
+        let has_cluster = self
             .game
             .offered_moves()
             .iter()
@@ -37,20 +43,32 @@ impl LevelScreen<'_> {
                 (0..clients.len()).filter(|client| clients[*client].line == Some(index as u32 + 1));
             html! { <div data-change={changes.contains(&("+", index)).then_some("+")}><span>{ for here.map(render_badge) }</span><code>{ code }</code></div> }
         };
-        html! {
-            <>
-                <div class="panel puzzle-program">
-                    <div class="puzzle-source" role="group" aria-label={self.words.puzzle().code} tabindex="0">
-                        <div class="puzzle-code">{ for render_lines(&self.game.shown_code()).into_iter().enumerate().map(line) }</div>
-                        { self.render_helpers() }
-                    </div>
-                    <div class="puzzle-clients">{ for clients.iter().enumerate().map(|(index, client)| self.render_client(index, client)) }</div>
+        let program = html! {
+            <div class="panel puzzle-program">
+                <div class="puzzle-source" role="group" aria-label={self.words.puzzle().code} tabindex="0">
+                    <div class="puzzle-code">{ for render_lines(&self.game.shown_code()).into_iter().enumerate().map(line) }</div>
+                    { self.render_helpers() }
                 </div>
-                <div class="panel picture puzzle-store" data-keys={has_several_keys.then_some("several")}><Store pane={self.pane.clone()} presentation={LessonPresentation::default()} /></div>
-                if has_faults { { self.render_cluster() } }
-                { self.render_move_list() }
-            </>
-        }
+                <div class="puzzle-clients">{ for clients.iter().enumerate().map(|(index, client)| self.render_client(index, client)) }</div>
+            </div>
+        };
+        let store = html! { <div class="panel picture puzzle-store"><Store pane={self.pane.clone()} presentation={LessonPresentation::default()} /></div> };
+        let panels = vec![
+            (Place::Program, program),
+            (Place::Store, store),
+            (
+                Place::Members,
+                html! { if has_cluster { { self.render_cluster() } } },
+            ),
+            (Place::Moves, self.render_move_list()),
+        ];
+        (
+            Board::Client {
+                has_cluster,
+                has_several_keys,
+            },
+            panels,
+        )
     }
 
     pub(super) fn render_current_values(&self) -> Option<Html> {

@@ -201,6 +201,6 @@ impl LevelScreen<'_> {
                 <span class="time-label" data-testid="move-count">{ (strings.move_count)(state.game().move_count(), self.game.par()) }</span>
             }
         };
-        html! { <div class="puzzle-footer">{ Foot { lead, main, tools, time }.render() }</div> }
+        html! { <div class="guide__bar puzzle-footer">{ Foot { lead, main, tools, time }.render() }</div> }
     }
 }

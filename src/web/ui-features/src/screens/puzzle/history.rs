@@ -2,9 +2,15 @@
 
 use yew::prelude::*;
 
-use super::{level::LevelScreen, state::PuzzleAction};
+use super::{
+    level::{BoardPanels, LevelScreen},
+    state::PuzzleAction,
+};
 use crate::i18n::FeatureStrings as _;
-use ui_base::command::UiCommand;
+use ui_base::command::{
+    UiCommand,
+    frame::{Board, Place},
+};
 use ui_host::PanelProps;
 use ui_store::store::{ComparedStore, Store, callouts::LessonPresentation};
 use ui_terminal::terminal::{Console, Usage};
@@ -21,7 +27,7 @@ const COMMANDS: [(&str, &str); 7] = [
 ];
 
 impl LevelScreen<'_> {
-    pub(super) fn render_history_board(&self) -> Html {
+    pub(super) fn render_history_board(&self) -> BoardPanels {
         let strings = self.words.puzzle();
         let difference = self
             .game
@@ -45,17 +51,23 @@ impl LevelScreen<'_> {
             };
             html! { <div class={classes!("panel", "picture", if is_goal { "puzzle-goal" } else { "puzzle-store" })}><Store pane={pane.clone()} {presentation} /></div> }
         };
-        html! {
-            <>
-                { store(&self.goal_pane, strings.goal, true) }
-                { store(&self.pane, strings.your_store, false) }
-                <div class="puzzle-input">
-                    <Console pane={self.pane.clone()} usage={Usage::Solving} />
-                    { self.render_command_list() }
-                </div>
-                { self.render_move_list() }
-            </>
-        }
+        let input = html! {
+            <div class="puzzle-input">
+                <Console pane={self.pane.clone()} usage={Usage::Solving} />
+                { self.render_command_list() }
+            </div>
+        };
+        let board = Board::History {
+            has_many_rows: keys.len() > 2,
+            takes_commands: self.can_move,
+        };
+        let panels = vec![
+            (Place::Goal, store(&self.goal_pane, strings.goal, true)),
+            (Place::Store, store(&self.pane, strings.your_store, false)),
+            (Place::Transcript, input),
+            (Place::Moves, self.render_move_list()),
+        ];
+        (board, panels)
     }
 
     fn render_command_list(&self) -> Html {

@@ -17,8 +17,11 @@ use crate::i18n::FeatureStrings as _;
 use lesson::{Picture, Text, puzzle::Chapter};
 use session::play::puzzle::{Game, MoveError};
 use ui_base::{
-    command::UiCommand,
-    components::Shown,
+    command::{
+        UiCommand,
+        frame::{Activity, Board, Place},
+    },
+    components::{Shown, frame::GuidedFrame},
     drawing::prose::render_prose,
     i18n::Strings,
     platform::{browser, route::Param, storage::Key},
@@ -27,7 +30,7 @@ use ui_cluster::cluster::{ClusterPicture, LessonOptions};
 use ui_host::{
     PanelProps,
     follow::SharedSelection,
-    host::{GuideControls, Host, StableHost},
+    host::{GuideControls, Host, StableHost, use_host_value},
 };
 
 /// The time for which a playback shows each move.
@@ -171,7 +174,7 @@ fn use_playback(act: &Callback<PuzzleAction>, playback: Option<usize>) {
 fn use_focus(screen: &LevelScreen<'_>) {
     let can_move = screen.can_move;
     use_effect_with(std::mem::discriminant(&screen.state.view), |_| {
-        browser::scroll_into_view(".header");
+        browser::scroll_page_to_edge(false);
     });
     use_effect_with(
         (
@@ -187,7 +190,7 @@ fn use_focus(screen: &LevelScreen<'_>) {
     );
     use_effect_with(screen.state.edit, |edit| {
         if edit.is_some() {
-            browser::scroll_into_view(".puzzle-board > :first-child");
+            browser::scroll_into_view("[data-place=guide] + .place");
         }
     });
     use_effect_with(screen.state.record.hints, |_| {
@@ -260,26 +263,52 @@ fn PreparedLevel(props: &Props) -> Html {
     };
     use_playback(&screen.act, state.playback);
     use_focus(&screen);
-    let (kind, board) = match (&state.view, chapter) {
-        (View::Patches { .. }, _) => ("patches", screen.render_patches()),
-        (View::Share { is_fix }, _) => ("share", screen.render_share_card(*is_fix)),
-        (View::Editor(output), _) => ("editor", screen.render_editor(output)),
+    use_host_value(&screen.pane.host, |host| host.ui().layout());
+    let text = |kind, content| {
+        (
+            kind,
+            (
+                Board::Text,
+                vec![(
+                    Place::Program,
+                    html! { <div key={kind} class="puzzle-board">{ content }</div> },
+                )],
+            ),
+        )
+    };
+    let (kind, (board, mut panels)): (&'static str, BoardPanels) = match (&state.view, chapter) {
+        (View::Patches { .. }, _) => text("patches", screen.render_patches()),
+        (View::Share { is_fix }, _) => text("share", screen.render_share_card(*is_fix)),
+        (View::Editor(output), _) => text("editor", screen.render_editor(output)),
         (_, Chapter::History) => ("history", screen.render_history_board()),
         (_, Chapter::Client) => ("client", screen.render_client_board()),
         (_, Chapter::Cluster) => ("cluster", screen.render_cluster_board()),
     };
-    html! {
-        <main class="puzzle" data-testid="puzzle" data-board={kind} data-can-move={can_move.to_string()} data-won={screen.game.is_won().to_string()}>
-            <Shown name="puzzle" />
+    let damage = screen
+        .game
+        .step()
+        .lost
+        .first()
+        .filter(|_| screen.game.is_won() && board != Board::Text);
+    let guide = html! {
+        <>
             { screen.render_guide() }
-            <div key={kind} class="puzzle-board">{ board }</div>
-            if let Some(damage) = screen.game.step().lost.first().filter(|_| screen.game.is_won() && matches!(kind, "history" | "client" | "cluster")) {
-                <p class="puzzle-damage">{ screen.prose(damage) }</p>
-            }
+            if let Some(damage) = damage { <p class="puzzle-damage">{ screen.prose(damage) }</p> }
             { screen.render_footer() }
-        </main>
+        </>
+    };
+    panels.insert(0, (Place::Guide, guide));
+    html! {
+        <div class="puzzle" data-testid="puzzle" data-board={kind} data-has-cluster={matches!(board, Board::Client { has_cluster: true, .. } | Board::Cluster { .. }).then_some("true")}
+            data-can-move={can_move.to_string()} data-won={screen.game.is_won().to_string()}>
+            <Shown name="puzzle" />
+            <GuidedFrame guided={screen.pane.host.guided(Activity::Puzzle(board))} {panels} />
+        </div>
     }
 }
+
+/// A board, and the panels for its places.
+pub(super) type BoardPanels = (Board, Vec<(Place, Html)>);
 
 impl LevelScreen<'_> {
     pub(super) fn prose(&self, text: &Text) -> Html {
@@ -300,17 +329,22 @@ impl LevelScreen<'_> {
         html! { <div class="panel picture puzzle-cluster"><h2>{ (self.words.pictures().title)(Picture::Cluster) }</h2><ClusterPicture pane={self.pane.clone()} {staging} /></div> }
     }
 
-    fn render_cluster_board(&self) -> Html {
-        html! {
-            <>
-                { self.render_cluster() }
-                <div class="panel picture puzzle-raft">
-                    <h2>{ (self.words.pictures().title)(Picture::Log) }</h2>
-                    <p class="puzzle-raft__help">{ render_prose(self.words.puzzle().log_help) }</p>
-                    <Log pane={self.pane.clone()} />
-                </div>
-                { self.render_move_list() }
-            </>
-        }
+    fn render_cluster_board(&self) -> BoardPanels {
+        let logs = html! {
+            <div class="panel picture puzzle-raft">
+                <h2>{ (self.words.pictures().title)(Picture::Log) }</h2>
+                <p class="puzzle-raft__help">{ render_prose(self.words.puzzle().log_help) }</p>
+                <Log pane={self.pane.clone()} />
+            </div>
+        };
+        let has_many_members = self.game.session().world().config().members.len() > 3;
+        (
+            Board::Cluster { has_many_members },
+            vec![
+                (Place::Members, self.render_cluster()),
+                (Place::Logs, logs),
+                (Place::Moves, self.render_move_list()),
+            ],
+        )
     }
 }

@@ -66,7 +66,7 @@ impl<'a> Clients<'a> {
     /// Whether the console calls the shell "you".
     fn is_own(&self, shell: &str) -> bool {
         match self.usage {
-            Usage::Workbench => false,
+            Usage::NamedShells => false,
             Usage::Playground if self.has_single_prompt() => session::is_numbered_shell(shell),
             Usage::Playground | Usage::Following | Usage::Solving => {
                 self.pane.host.read(|session| {

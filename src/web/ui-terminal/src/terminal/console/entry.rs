@@ -61,7 +61,7 @@ pub(super) struct Props {
     pub live_host: Option<Host>,
     /// The name of the command's client, if there are several.
     pub client: Option<AttrValue>,
-    /// The selection, with `Usage::Workbench`.
+    /// The selection, with `Usage::NamedShells`.
     pub follow: Option<SharedSelection>,
     /// The kind and name of the command's job, while that runs.
     pub job: Option<(JobKind, String)>,
@@ -119,7 +119,7 @@ fn revision_label(revision: u64) -> String {
     format!("rev {revision}")
 }
 
-/// Screen readers hear of the cluster's changes from one place, whichever screen is open. `Usage::Workbench`
+/// Screen readers hear of the cluster's changes from one place, whichever screen is open. `Usage::NamedShells`
 /// also confirms each fault here.
 fn render_event(props: &Props) -> Html {
     let Props {
@@ -129,7 +129,7 @@ fn render_event(props: &Props) -> Html {
         shared,
         ..
     } = props;
-    let is_live = shared.usage == Usage::Workbench
+    let is_live = shared.usage == Usage::NamedShells
         && !entry.is_later
         && matches!(entry.content, EntryContent::Fault(_));
     let sentence = words

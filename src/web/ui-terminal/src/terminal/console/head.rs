@@ -20,7 +20,7 @@ pub(super) fn use_head(parts: Parts<'_>) -> (bool, Html) {
         change,
     } = parts;
     let (words, usage, own_shell) = (pane.words, props.usage, &scope.own_shell);
-    let (is_enlarged, enlarge_button) = use_enlarge_button(words);
+    let (is_enlarged, enlarge_button) = use_enlarge_button(pane);
     let has_choice = !clients.choices.is_empty();
     let chips = Chips {
         pane,

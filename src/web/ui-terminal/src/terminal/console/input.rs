@@ -8,10 +8,12 @@ use super::{Change, Parts, Usage, footer, prompt_target::PromptTarget};
 use crate::terminal::{
     editor::Editor,
     endpoint::{render_endpoint_picker, use_endpoint_picker},
+    enlarge::OpenForm,
     memory::PromptMemory,
     prompt::Prompt,
 };
 use ui_base::command::UiCommand;
+use ui_host::host::StableHost;
 
 /// Renders the prompt, or the file editor that takes its place.
 #[hook]
@@ -50,6 +52,7 @@ pub(super) fn use_input(
             { footer::render_past_question(pane) }
             { footer::render_reading_label(pane, shell) }
             if let Some(editing) = host.edited_file(&shell.name) {
+                <OpenForm host={StableHost(host.clone())} />
                 <Editor host={host.clone()} {words} shell={shell.name.clone()} {editing} />
             } else {
                 <Prompt host={host.clone()} {words} shell={shell.name.clone()} kind={shell.kind} state={target.state} lease={shell.lease.clone()}

@@ -32,7 +32,7 @@ use super::{
     find::{find_shortcut_handler, use_find},
     memory::PromptMemory,
     scroll::{Scroll, use_scroll},
-    welcome::{render_playground_welcome, render_workbench_welcome},
+    welcome::{render_named_shell_welcome, render_playground_welcome},
 };
 use crate::{i18n::TerminalStrings as _, keyboard};
 use clients::Clients;
@@ -56,7 +56,7 @@ pub enum Usage {
     /// The user is one client, and can replay or undo each command.
     Playground,
     /// The user can also open shells, see one alone, and trace a command through the other panels.
-    Workbench,
+    NamedShells,
     /// The tour or a lesson's step runs the commands, so an empty prompt offers no choices.
     Following,
     /// The user types the commands of a task, a challenge or a puzzle.
@@ -68,7 +68,7 @@ impl Usage {
     const fn as_str(self) -> &'static str {
         match self {
             Self::Playground => "playground",
-            Self::Workbench => "workbench",
+            Self::NamedShells => "named-shells",
             Self::Following => "following",
             Self::Solving => "solving",
         }
@@ -86,6 +86,9 @@ pub struct Props {
     pub usage: Usage,
     #[prop_or_default]
     pub clients: Vec<LessonClient>,
+    /// The value of `data-guide`. It says what the guide beside the console explains, which the console then omits.
+    #[prop_or_default]
+    pub guide: Option<&'static str>,
     /// Whether a guided screen has a place for explanations, and they give nothing away.
     #[prop_or_default]
     pub offers_why: bool,
@@ -256,7 +259,7 @@ pub fn Console(props: &Props) -> Html {
         shows_welcome,
     );
     html! {
-        <section class="panel terminal console" aria-label={words.console().region} data-testid="terminal" data-usage={usage.as_str()}
+        <section class="panel terminal console" aria-label={words.console().region} data-testid="terminal" data-usage={usage.as_str()} data-guide={props.guide}
             data-enlarged={is_enlarged.then_some("true")} data-empty={is_empty.then_some("true")} onkeydown={find_shortcut_handler(&on_find)}>
             { head }
             { find_bar }
@@ -267,7 +270,7 @@ pub fn Console(props: &Props) -> Html {
                     { footer::render_unfinished_command(pane, &target.shell) }
                     { props.notice.clone() }
                     if shows_welcome && usage == Usage::Playground { { render_playground_welcome(host, &target.shell, words) } }
-                    else if shows_welcome { { render_workbench_welcome(host, &target.shell, words) } }
+                    else if shows_welcome { { render_named_shell_welcome(host, &target.shell, words) } }
                 </div>
             </div>
             { scroll.render_scroll_to_end_button(scroll_input.next_id, words) }

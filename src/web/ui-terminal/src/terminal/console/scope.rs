@@ -52,7 +52,7 @@ impl<'a> Scope<'a> {
             own_shell,
             is_past: host.read(Session::is_in_past),
             is_guided: usage.is_guided()
-                || (usage == Usage::Workbench && host.read(Session::is_guided)),
+                || (usage == Usage::NamedShells && host.read(Session::is_guided)),
         }
     }
 
@@ -116,8 +116,8 @@ impl<'a> Scope<'a> {
             _ => false,
         };
         let last_command = console.entries.iter().rfind(is_followed);
-        let is_blank_workbench = console.entries.is_empty()
-            && self.usage == Usage::Workbench
+        let shows_long_welcome = console.entries.is_empty()
+            && self.usage == Usage::NamedShells
             && self.host.local_lines().is_empty();
         ScrollInput {
             command: last_command.map(|entry| (entry.id.to_string(), entry.id)),
@@ -129,7 +129,7 @@ impl<'a> Scope<'a> {
             // Elsewhere a long output is folded, so the console always follows the end.
             is_idle: self.is_guided && !self.is_busy(),
             is_past: self.is_past,
-            is_held: has_match || is_blank_workbench,
+            is_held: has_match || shows_long_welcome,
         }
     }
 }

@@ -18,7 +18,7 @@ pub struct Props {
 #[component]
 pub fn ShellItems(Props { pane, usage }: &Props) -> Html {
     let closable = use_host_value(&pane.host, |host| {
-        let has_choice = has_opened_shell(host) || !host.is_learn_view();
+        let has_choice = has_opened_shell(host) || host.has_named_shells();
         (has_choice && host.read(Session::shells).len() > 1).then(|| active_shell_name(host))
     });
     let closable = closable

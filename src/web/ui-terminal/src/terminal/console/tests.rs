@@ -59,7 +59,7 @@ fn shell_is_shown_alone_only_while_the_prompt_types_into_it() {
     host.print_line(OTHER, LineKind::Out, "a note");
     for (shell, filter, line_count) in [(FIRST_SHELL, Some(FIRST_SHELL), 0), (OTHER, None, 1)] {
         let view = alone(shell);
-        let scope = scope(&host, Usage::Workbench, &view);
+        let scope = scope(&host, Usage::NamedShells, &view);
         assert_eq!(scope.query(None, 0).shell.as_deref(), filter);
         assert_eq!(scope.local_lines().len(), line_count);
     }
@@ -69,7 +69,7 @@ fn shell_is_shown_alone_only_while_the_prompt_types_into_it() {
 fn match_of_a_search_is_shown_despite_a_filter_and_a_cleared_screen() {
     let host = host_after(&[(OTHER, "etcdctl watch a")]);
     let view = first_job(&host);
-    let scope = scope(&host, Usage::Workbench, &view);
+    let scope = scope(&host, Usage::NamedShells, &view);
     let query = scope.query(None, 1);
     assert_eq!((query.run, query.first_id), (view.job, 1));
     let query = scope.query(Some(0), 1);
@@ -97,7 +97,7 @@ fn window_is_smaller_in_the_past_and_grows_with_each_earlier_page() {
 #[test]
 fn view_follows_the_commands_of_other_clients_only_in_a_lesson() {
     let (host, view) = (host_after(&[(OTHER, "etcdctl put a 1")]), View::default());
-    for (usage, follows) in [(Usage::Workbench, false), (Usage::Following, true)] {
+    for (usage, follows) in [(Usage::NamedShells, false), (Usage::Following, true)] {
         let scope = scope(&host, usage, &view);
         let input = scope.scroll_input(&entries(&scope), false);
         assert_eq!((input.command.is_some(), input.is_idle), (follows, follows));
@@ -113,7 +113,7 @@ fn view_is_held_at_the_workbenchs_welcome_and_at_a_match() {
         assert!(scope.is_empty(&console));
         scope.scroll_input(&console, has_match).is_held
     };
-    assert!(is_held(Usage::Workbench, false));
+    assert!(is_held(Usage::NamedShells, false));
     assert!(!is_held(Usage::Playground, false));
     assert!(is_held(Usage::Playground, true));
 }
@@ -126,7 +126,7 @@ fn selected_job_gets_the_prompt_only_if_it_reads_input() {
         (&[(OTHER, "etcdctl watch a")], FIRST_SHELL),
     ] {
         let host = host_after(lines);
-        let target = PromptTarget::new(&scope(&host, Usage::Workbench, &first_job(&host)));
+        let target = PromptTarget::new(&scope(&host, Usage::NamedShells, &first_job(&host)));
         assert_eq!(target.shell.name, shell);
         assert_eq!(target.interrupted_shell, OTHER);
         assert_eq!(target.keeps_filter, shell == OTHER);
@@ -138,7 +138,7 @@ fn job_leaves_the_prompt_free_and_the_next_command_ends_the_filter() {
     let view = alone(FIRST_SHELL);
     for (line, has_job) in [("etcdctl get a", false), ("etcdctl watch a", true)] {
         let host = host_after(&[(FIRST_SHELL, line)]);
-        let target = PromptTarget::new(&scope(&host, Usage::Workbench, &view));
+        let target = PromptTarget::new(&scope(&host, Usage::NamedShells, &view));
         assert_eq!(target.state, ShellState::Idle);
         assert_eq!((target.has_chip, target.keeps_filter), (has_job, !has_job));
     }

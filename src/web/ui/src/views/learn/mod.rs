@@ -9,6 +9,8 @@ mod preview;
 mod rehearsal;
 mod saved_layout;
 mod scenes;
+mod sheet;
+pub(super) mod splitters;
 mod toolbar;
 mod tour;
 
@@ -16,18 +18,25 @@ use std::{rc::Rc, sync::Arc};
 
 use yew::prelude::*;
 
-use super::header::{Header, Tools};
+use super::{
+    header::{Header, Tools},
+    shortcuts_dialog::render_shortcuts_dialog,
+};
 use lesson::Lesson;
 use playground_layout::Playground;
 pub(super) use saved_layout::use_saved_layout;
 use session::{PaneData, play::Player};
 use tour::Tour;
 use ui_base::{
-    command::UiCommand,
+    command::{
+        UiCommand,
+        frame::{Activity, Place},
+    },
+    components::frame::GuidedFrame,
     drawing::memo::AlwaysEqual,
     platform::{
         browser,
-        route::{Mode, Param, Route, Screen},
+        route::{Param, Route, Screen},
     },
     prefs::Prefs,
 };
@@ -95,10 +104,11 @@ pub(crate) fn Learn(props: &Props) -> Html {
             .map_or_else(tab::built_in_tour, Arc::new)
     });
     let tab = screens::current_tab(host);
+    host.report_playground(tab == Tab::Playground && !host.read(Session::is_guided));
     use_tour_player(host, tab, &lesson);
     go_editor::use_pasted_go(host);
     let root = use_node_ref();
-    ui_features::presentation::use_fitted_layout(&root);
+    ui_features::presentation::use_fitted_text(&root);
     let on_tab = {
         let host = host.clone();
         Callback::from(move |chosen| screens::select_tab(&host, chosen))
@@ -141,6 +151,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
                 { screens::lecture::render_navigation(pane).unwrap_or_default() }
             </Header>
             { props.children.clone() }
+            if host.is_startup_complete() { { render_shortcuts_dialog(props.prefs, &props.on_prefs, is_playground) } }
             if !is_playground { { props.notices.clone() } }
             { tour.and_then(Tour::render_homework_bar) }
             if tab == Tab::Lessons {
@@ -170,7 +181,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
 /// An iframe keeps to the topic of its page, unless it asks for the app as a whole or the reader has left that topic.
 fn has_tabs(host: &Host) -> bool {
     let route = Route::current();
-    let has_topic = host.mode() == Mode::Workbench
+    let has_topic = host.has_named_shells()
         || route.has(Param::View)
         || (route.screen() != Screen::Start && !route.has(Param::Mode));
     !(browser::is_in_iframe() && has_topic)
@@ -179,12 +190,21 @@ fn has_tabs(host: &Host) -> bool {
 fn render_tour(tour: &Tour<'_>, stable_pane: &PanelProps) -> Html {
     let staging = Some(tour.cluster_options());
     let clients = screens::lesson_clients(&tour.lesson, None, stable_pane.words);
-    html! {
-        <main>
-            { tour.render_panel() }
-            <ClusterPicture pane={stable_pane.clone()} {staging} />
-            <Store pane={stable_pane.clone()} presentation={Some(tour.store_presentation())} />
-            <Console key={stable_pane.host.session_id()} pane={stable_pane.clone()} usage={Usage::Following} {clients} />
-        </main>
-    }
+    let pane = || stable_pane.clone();
+    let panels = vec![
+        (Place::Guide, tour.render_panel()),
+        (
+            Place::Members,
+            html! { <div class="panel tour-cluster"><ClusterPicture pane={pane()} {staging} /></div> },
+        ),
+        (
+            Place::Store,
+            html! { <div class="panel tour-store"><Store pane={pane()} presentation={Some(tour.store_presentation())} /></div> },
+        ),
+        (
+            Place::Transcript,
+            html! { <Console key={stable_pane.host.session_id()} pane={pane()} usage={Usage::Following} guide={Some("tour")} {clients} /> },
+        ),
+    ];
+    html! { <GuidedFrame guided={stable_pane.host.guided(Activity::Tour(tour.contents()))} {panels} /> }
 }

@@ -56,12 +56,12 @@ pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
         let notice = describe_present(host, words);
         (host.session_id(), host.scene(), notice)
     });
-    let (is_workbench, is_guided) = use_host_value(host, |host| {
-        (!host.is_learn_view(), host.read(Session::is_guided))
+    let has_named_shells = use_host_value(host, |host| {
+        host.has_named_shells() || host.read(Session::is_guided)
     });
     let is_demo_start = use_host_value(host, is_at_demonstration_start);
-    let usage = if is_workbench || is_guided {
-        Usage::Workbench
+    let usage = if has_named_shells {
+        Usage::NamedShells
     } else {
         Usage::Playground
     };

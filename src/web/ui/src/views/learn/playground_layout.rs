@@ -7,21 +7,18 @@ use super::{
     pictures::{Picture, use_tabs},
     playground::PlaygroundConsole,
     rehearsal::RehearsalPlan,
+    sheet,
+    splitters::{render_splitter, use_splitters},
     toolbar::{Toolbar, render_show_all_button},
 };
-use crate::views::{
-    effects::use_playground_effects,
-    frame::{
-        splitters::{render_splitter, use_splitters},
-        use_frame, use_window_size,
-    },
-    shortcuts_dialog::render_shortcuts_dialog,
-    time_bar::TimeBar,
-};
+use crate::views::{effects::use_playground_effects, time_bar::TimeBar};
 use playground_logic::Subject;
-use ui_base::command::{
-    Alone, PictureTab, Splitter,
-    frame::{Contents, Place, arrange},
+use ui_base::{
+    command::{
+        Alone, PictureTab, Splitter,
+        frame::{Contents, Place, Screen, arrange},
+    },
+    components::frame::{use_frame, use_window_size},
 };
 use ui_cluster::{
     checks::{NewClusterDialog, RulesNotice},
@@ -73,7 +70,7 @@ pub(super) fn Playground(Props { pane, notices }: &Props) -> Html {
         has_inspector: subject.is_some(),
         ..contents
     };
-    let frame = arrange(contents, use_window_size(is_presenting));
+    let frame = arrange(Screen::Playground(contents), use_window_size(is_presenting));
     use_playground_effects(&pane.host);
     let splitters = use_splitters(&pane.host, pane.words);
     let seam = |splitter| (Place::Seam(splitter), render_splitter(&splitters, splitter));
@@ -90,7 +87,7 @@ pub(super) fn Playground(Props { pane, notices }: &Props) -> Html {
     let panels = vec![
         (
             Place::Toolbar,
-            html! { <Toolbar pane={pane.clone()} is_code_in_view={frame.area(Place::Editor).is_some()} /> },
+            html! { <Toolbar pane={pane.clone()} is_code_in_view={frame.shows(Place::Editor)} /> },
         ),
         (
             Place::Editor,
@@ -135,10 +132,11 @@ pub(super) fn Playground(Props { pane, notices }: &Props) -> Html {
             html! { <ExplanationPanel ..pane.clone() /> },
         ),
     ];
-    let frame = use_frame(pane, &frame, panels);
+    let handle = sheet::use_handle(pane, frame.sheet);
+    let frame = use_frame(&frame, panels, &handle);
     html! {
         <>
-            if is_complete { <NewClusterDialog ..pane.clone() />{ render_shortcuts_dialog(pane.words) } }
+            if is_complete { <NewClusterDialog ..pane.clone() /> }
             { above_frame }
             { frame }
         </>

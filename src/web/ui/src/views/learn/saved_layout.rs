@@ -7,7 +7,7 @@ use ui_base::{
     command::{EdgePositions, LayoutCommand, PictureTab, UiCommand},
     platform::{
         browser,
-        route::{Mode, Param, Route, Screen},
+        route::{Param, Route, Screen},
         storage::Key,
     },
 };
@@ -21,7 +21,7 @@ const MESSAGES_STATE_KEY: &str = "messages";
 fn show_view_in_url(host: &Host) {
     match Route::current().get(Param::View).as_deref() {
         None => {}
-        Some("story") if screens::current(host) == Screen::Start => {
+        Some("story") if matches!(screens::current(host), Screen::Start | Screen::Playground) => {
             host.dispatch(LayoutCommand::ShowAll);
             screens::open(host, Screen::Catalog);
         }
@@ -31,15 +31,15 @@ fn show_view_in_url(host: &Host) {
 
 /// A URL's view wins over what was saved. A cluster with Redis starts on the comparison.
 fn restore_for_session(host: &Host) {
-    let is_workbench = host.playground_mode() == Mode::Workbench;
+    let options = host.chosen_options();
     let saved = host.panel_state(TAB_STATE_KEY);
     let tab = PictureTab::from_id(&saved);
-    let redis = (is_workbench && saved.is_empty() && host.read(Session::has_redis))
+    let redis = (options.has_one_endpoint && saved.is_empty() && host.read(Session::has_redis))
         .then_some(PictureTab::Redis);
     let messages = host
         .panel_state(MESSAGES_STATE_KEY)
         .parse()
-        .unwrap_or(is_workbench);
+        .unwrap_or(options.shows_messages);
     host.dispatch(LayoutCommand::ShowMessages(messages));
     if Route::current().has(Param::View) {
         return show_view_in_url(host);
@@ -60,7 +60,7 @@ pub(crate) fn use_saved_layout(host: &Host) {
             &Key::PanelSizes.text(),
         )));
     });
-    let restored = use_memo((host.session_id(), host.playground_mode()), |_| {
+    let restored = use_memo((host.session_id(), host.chosen_options()), |_| {
         restore_for_session(host);
         std::cell::Cell::new(host.ui().layout())
     });

@@ -6,7 +6,7 @@ use playground_logic::scene::PlaygroundScene;
 use ui_base::{
     components::{Button, Card, Menu, MenuItem, Size, Target, Variant, anchor_menu},
     drawing::icon::{Glyph, icon},
-    platform::route::{Mode, Param, Route, Screen, history},
+    platform::route::{Param, Route, Screen, history},
 };
 use ui_cluster::checks::SETTINGS_DIALOG_ID;
 use ui_features::{i18n::FeatureStrings as _, screens::thumbnail::Thumbnail, tab::Tab};
@@ -62,7 +62,7 @@ pub(super) fn render_scenes_menu(pane: &PanelProps) -> Html {
     let (strings, host) = (pane.words.scenes(), &pane.host);
     let scene = |scene: PlaygroundScene| {
         let route = Route::current()
-            .with_screen(Mode::Learn, &Screen::Playground)
+            .with_screen(&Screen::Playground)
             .with(Param::Scene, scene.name());
         let open = open_scene_handler(host, scene).reform(|event| {
             ui_base::platform::browser::toggle_popover(MENU_ID);

@@ -27,16 +27,16 @@ pub(super) struct Props {
 pub(super) fn Toolbar(props: &Props) -> Html {
     let (pane, is_code_in_view) = (&props.pane, props.is_code_in_view);
     let (host, words) = (&pane.host, pane.words);
-    let (is_guided, is_workbench, is_alone, ..) = use_host_value(host, |host| {
+    let (is_guided, has_named_shells, is_alone, ..) = use_host_value(host, |host| {
         (
             host.read(Session::is_guided),
-            !host.is_learn_view(),
+            host.has_named_shells(),
             host.ui().layout().alone == Some(Alone::Console),
             (host.can_undo(), host.can_redo(), host.is_startup_complete()),
         )
     });
     // An iframe keeps to the cluster of its page.
-    let can_replace = !(is_guided || is_workbench && browser::is_in_iframe());
+    let can_replace = !(is_guided || has_named_shells && browser::is_in_iframe());
     let editor_host = host.clone();
     let toggle_editor = move |_| go_editor::set_open(&editor_host, !is_code_in_view);
     html! {

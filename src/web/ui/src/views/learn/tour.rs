@@ -16,7 +16,7 @@ use session::{
     view::ShellState,
 };
 use ui_base::{
-    command::UiCommand,
+    command::{UiCommand, frame},
     components::{Button, progress_bar},
     drawing::{
         command::render_command,
@@ -103,6 +103,14 @@ impl Tour<'_> {
         {
             Some((_, name)) if !self.player.is_playing() => name,
             _ => "none",
+        }
+    }
+
+    pub(super) fn contents(&self) -> frame::Tour {
+        frame::Tour {
+            is_about_cluster: self.stage().picture == Picture::Cluster,
+            points_at_cluster: self.highlighted_element_name() == "cluster",
+            is_untouched: self.has_run_no_commands(),
         }
     }
 

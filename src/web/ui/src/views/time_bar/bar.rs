@@ -17,7 +17,7 @@ use playground_logic::upcoming::Upcoming;
 use session::{PaneData, view::Health};
 use ui_base::{
     components::{Button, Field, Size},
-    platform::{focus, route::Mode},
+    platform::focus,
 };
 use ui_features::{i18n::FeatureStrings as _, time_label::TimeLabel};
 use ui_host::{
@@ -65,18 +65,10 @@ pub(crate) fn TimeBar(props: &Props) -> Html {
     };
     let (host, words) = (&pane.host, pane.words);
     let clock_host = host.clone();
-    let is_plain = use_host_value(host, |host| {
-        host.is_learn_view() && !host.read(Session::is_guided)
-    });
-    use_effect_with(is_plain, move |is_plain| {
-        clock_host.set_pauses_for_typing(*is_plain);
-        move || {
-            clock_host.set_pauses_for_typing(false);
-            // The other tabs have no speed menu.
-            if clock_host.mode() == Mode::Learn {
-                clock_host.set_clock(|clock| clock.speed = Speed::REAL_TIME);
-            }
-        }
+    let is_precise = use_host_value(host, |host| !host.waits_for_typing());
+    // The other tabs have no speed menu.
+    use_effect_with((), |()| {
+        move || clock_host.set_clock(|clock| clock.speed = Speed::REAL_TIME)
     });
     let marks = use_memo(
         (
@@ -95,7 +87,7 @@ pub(crate) fn TimeBar(props: &Props) -> Html {
             { render_play_button(host, words) }
             { render_step_buttons(host, words) }
             if is_past { { render_moment(pane, &marks) } } else {
-                <span class="time-bar__clock" data-testid="clock"><TimeLabel host={host.clone()} {words} is_precise={!is_plain} /></span>
+                <span class="time-bar__clock" data-testid="clock"><TimeLabel host={host.clone()} {words} {is_precise} /></span>
             }
             <Slider pane={pane.clone()} marks={marks.clone()} />
             { render_timeline_switch(pane) }

@@ -12,8 +12,8 @@ use ui_base::{
 use ui_host::host::{Host, PlaybackClock, Speed};
 
 const MENU_ID: &str = "speed-menu";
-/// The keyboard shortcuts and `sim speed` reach the speeds in between.
-const SPEEDS: [u64; 5] = [10, 100, 1_000, 10_000, 100_000];
+/// The keyboard shortcuts and `sim speed` reach the other speeds.
+const SPEEDS: [u64; 4] = [10, 100, 1_000, 10_000];
 
 /// Renders a button in two parts. One plays or pauses, and the other opens the menu of speeds.
 pub(super) fn render_play_button(host: &Host, words: &'static Strings) -> Html {
@@ -55,7 +55,7 @@ fn render_speed_menu(host: &Host, words: &'static Strings) -> Html {
     let current = if clock.is_fast_forwarding() {
         strings.fast_forward.to_owned()
     } else {
-        clock.effective_speed(host.mode()).label()
+        clock.effective_speed(host.has_steady_clock()).label()
     };
     html! {
         <span class="time-bar__speed">
@@ -73,10 +73,11 @@ fn render_speed_menu(host: &Host, words: &'static Strings) -> Html {
     }
 }
 
+/// The buttons keep their room while time runs, but are shown only once it stands still.
 pub(super) fn render_step_buttons(host: &Host, words: &'static Strings) -> Html {
     let strings = &words.bar;
     html! {
-        <span class="time-bar__steps">
+        <span class="time-bar__steps" data-running={host.clock().playing.then_some("true")}>
             <Button variant={Variant::Quiet} icon={Glyph::StepBack} label={strings.back} title={strings.back_title}
                 shortcut={UiCommand::StepBack.shortcut()} onclick={host.on_click(UiCommand::StepBack)} />
             <Button variant={Variant::Quiet} icon={Glyph::Step} label={strings.step} title={strings.step_title}

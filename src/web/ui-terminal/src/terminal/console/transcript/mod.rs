@@ -167,7 +167,7 @@ impl TranscriptView<'_> {
         let explained = self.pane.host.ui().explanation().map(|path| path.entry);
         let (mut rows, mut job_entries) = (Vec::new(), 0);
         let render_introduction = |(_, html): &(Micros, Html)| html! { <div key="introduction" class="entry" data-entry="introduction">{ html.clone() }</div> };
-        let is_workbench = self.shared.usage == Usage::Workbench;
+        let has_named_shells = self.shared.usage == Usage::NamedShells;
         let pre_votes = unfolded_pre_votes(entries, explained);
         let found = self.find.1.as_deref().and_then(super::entry::id_in_key);
         // A lesson's own text says what happens to its clients.
@@ -187,7 +187,7 @@ impl TranscriptView<'_> {
         let is_marked =
             self.shared.usage != Usage::Playground && self.pane.host.read(Session::is_in_past);
         let mut playhead =
-            is_marked.then(|| render_playhead(self.pane, is_workbench && self.shows_later));
+            is_marked.then(|| render_playhead(self.pane, has_named_shells && self.shows_later));
         for entry in entries
             .iter()
             .filter(|entry| self.shows_later || !entry.is_later)
@@ -293,7 +293,7 @@ impl TranscriptView<'_> {
             <Entry key={entry.id} entry={entry.clone()} shared={self.shared.clone()} words={self.pane.words}
                 host={ui_host::host::StableHost(self.pane.host.clone())} live_host={is_live.then(|| self.pane.host.clone())}
                 client={output.and_then(|output| self.clients.label(&output.shell))}
-                follow={(self.shared.usage == Usage::Workbench).then(|| self.pane.follow.clone())}
+                follow={(self.shared.usage == Usage::NamedShells).then(|| self.pane.follow.clone())}
                 job={job.map(|(job, name)| (job.kind.clone(), name.clone()))} running_shell={shell.cloned()} find={(self.find.0.clone(), found)}
                 is_expanded={self.view.expanded.contains(&entry.id)} is_open={self.view.open_entry == Some(entry.id)} {is_announced} {is_tab_stop} {why} {editable} />
         }

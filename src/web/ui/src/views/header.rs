@@ -1,18 +1,16 @@
 //! The header of every screen, and its menu.
 
-mod items;
-
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-use items::{CommonItems, render_shortcut_items};
+use super::shortcuts_dialog;
 use ui_base::{
-    command::LayoutCommand,
+    command::{LayoutCommand, UiCommand},
     components::{Button, IconButton, Menu, MenuItem, Target, Variant},
     drawing::icon::{Glyph, logo},
     manual,
     platform::{
-        route::{Mode, Route, Screen, history},
+        route::{Route, Screen, history},
         storage::Key,
     },
     prefs::{Prefs, Theme},
@@ -20,7 +18,7 @@ use ui_base::{
 use ui_features::{
     i18n::FeatureStrings as _,
     presentation, save_picture, screens,
-    share::{REPORT, ReportDialog, ShareButton, SharedView},
+    share::{OFFLINE, REPORT, ReportDialog, ShareButton, SharedView},
     tab::Tab,
 };
 use ui_host::{PanelProps, follow::SharedSelection, host::StableHost, snapshot_viewer};
@@ -32,7 +30,7 @@ const MENU_ID: &str = "menu";
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Tools {
     None,
-    /// Shells, and the keyboard shortcuts.
+    /// Shells, also for Go.
     Playground,
     /// Shells.
     Tour,
@@ -87,15 +85,15 @@ pub(super) fn Header(props: &Props) -> Html {
     let tab_link = |label: &'static str, tab: Tab| {
         let host = host.clone();
         let onclick = history::link_handler(Callback::from(move |_| {
-            // An earlier release may have stored the Workbench's mode.
-            Key::Mode.set(Mode::Learn.as_str());
+            // An earlier release may have stored `workbench`.
+            Key::Mode.set("learn");
             host.dispatch(LayoutCommand::ShowAll);
             screens::select_tab(&host, tab);
         }));
         let href = props
             .settings
             .clone()
-            .with_screen(Mode::Learn, &tab.screen())
+            .with_screen(&tab.screen())
             .to_string();
         html! { <a {href} data-route="" aria-current={(props.tab == tab).then_some("page")} {onclick}>{ label }</a> }
     };
@@ -136,7 +134,7 @@ fn render_menu(props: &Props) -> Html {
         prefs.theme == Theme::Dark,
         prefs.theme.opposite(),
     );
-    let (strings, viewer_host, teaching_host) = (&words.menu, host.clone(), host.clone());
+    let (strings, viewer_host) = (&words.menu, host.clone());
     let [work_host, swap_host] = std::array::from_fn(|_| host.clone());
     let look_inside = host.on_click(LayoutCommand::ShowView("revisions".to_owned()));
     let pane = PanelProps {
@@ -166,8 +164,9 @@ fn render_menu(props: &Props) -> Html {
             <hr />
             <MenuItem act="theme" is_checked={is_dark} note={if is_dark { strings.on } else { strings.off }}
                 onclick={props.on_prefs.reform(move |_| Prefs { theme, ..prefs })}>{ strings.dark_theme }</MenuItem>
-            <CommonItems {prefs} on_prefs={&props.on_prefs} />
-            if props.tools == Tools::Playground { <div class="desktop-only" role="none">{ render_shortcut_items(prefs, &props.on_prefs) }</div> }
+            <MenuItem act="keyboard" shortcut={UiCommand::ShowShortcuts.shortcut().filter(|_| props.tools == Tools::Playground)}
+                target={Target::Dialog(shortcuts_dialog::DIALOG_ID)}>{ strings.shortcuts }</MenuItem>
+            <MenuItem act="offline" target={Target::Dialog(OFFLINE)}>{ words.share().offline }</MenuItem>
             if props.swap_label.is_some() { <hr /> }
             if let Some(label) = props.swap_label {
                 <MenuItem act="swap" onclick={move |_| swap_host.swap_with_set_aside_session()}>{ label }</MenuItem>
@@ -175,9 +174,6 @@ fn render_menu(props: &Props) -> Html {
             <hr />
             <MenuItem target={Target::NewTab(manual::url("README.md", words))}>{ strings.manual }</MenuItem>
             <MenuItem target={Target::NewTab("./faithful.html".to_owned())}>{ strings.compatibility }</MenuItem>
-            if props.has_tabs {
-                <MenuItem onclick={move |_| screens::open(&teaching_host, Screen::Plan(String::new()))}>{ words.lecture().for_teachers }</MenuItem>
-            }
             <MenuItem target={Target::Dialog(REPORT)}>{ strings.report_item }</MenuItem>
             <p class="header__about text-caption" role="none">{ words.app.footer }</p>
         </Menu>

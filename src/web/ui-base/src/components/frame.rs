@@ -1,22 +1,18 @@
 //! Draws a [`Frame`] (`style/frame.css`).
 //!
-//! The places are flat children in a fixed order, so a panel keeps its state when the arrangement changes. A
+//! The places are flat, keyed children, so a panel keeps its state when the arrangement changes. A
 //! place that the frame omits keeps its size and scroll position, but is hidden.
-
-mod sheet;
-pub(super) mod splitters;
 
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use ui_base::{
-    command::frame::{Frame, Place, Size},
+use crate::{
+    command::frame::{Frame, Guided, Place, Screen, Size, arrange},
     drawing::measure::root_font_scale,
     platform::browser,
 };
-use ui_host::PanelProps;
 
 /// The window that is assumed outside a browser.
 const DEFAULT_WINDOW: Size = Size::new(1_366, 650);
@@ -30,7 +26,7 @@ fn measure_window() -> Option<Size> {
 
 /// Returns the window's size. Presenting enlarges the type, so the window then counts as smaller.
 #[hook]
-pub(super) fn use_window_size(is_presenting: bool) -> Size {
+pub fn use_window_size(is_presenting: bool) -> Size {
     let resizes = use_state(|| 0.0);
     let setter = resizes.setter();
     use_effect_with((), |()| {
@@ -61,10 +57,21 @@ fn Positions(PositionsProps { root, frame }: &PositionsProps) -> Html {
         element.style().set_property(property, value).ok()
     };
     if let Some(root) = root.cast::<Element>() {
-        for (place, area) in &frame.places {
+        let find = |place: Place| {
             let selector = browser::attribute_selector("data-place", place.as_str());
-            let element = root.query_selector(&selector).ok().flatten();
-            set(element, "--area", &area.to_inset());
+            root.query_selector(&selector).ok().flatten()
+        };
+        for (place, area) in &frame.places {
+            set(find(*place), "--area", &area.to_inset());
+        }
+        for (index, row) in frame.rows.iter().enumerate() {
+            // A row of text shrinks only above a keyboard, where nothing else could scroll.
+            let flex = match row.least_height {
+                Some(height) => format!("{} 0 calc({height}rem / 16)", row.growth),
+                None => format!("{} {} auto", row.growth, u8::from(frame.is_above_keyboard)),
+            };
+            set(find(row.place), "--row-size", &flex);
+            set(find(row.place), "--row-order", &index.to_string());
         }
         for (property, length) in [
             ("--margin", frame.margin),
@@ -80,15 +87,14 @@ fn Positions(PositionsProps { root, frame }: &PositionsProps) -> Html {
     Html::default()
 }
 
-/// Renders each of `panels` in its place, in this order.
+/// Renders each of `panels` in its place, in this order. The frame's sheet gets `handle`.
 #[hook]
-pub(super) fn use_frame(pane: &PanelProps, frame: &Frame, panels: Vec<(Place, Html)>) -> Html {
+pub fn use_frame(frame: &Frame, panels: Vec<(Place, Html)>, handle: &Html) -> Html {
     let root = use_node_ref();
-    let handle = sheet::use_handle(pane, frame.sheet);
     let slot = |(place, panel): (Place, Html)| {
         let is_sheet = frame.sheet.is_some_and(|sheet| sheet.place == place);
         html! {
-            <div class="place" data-place={place.as_str()} data-sheet={is_sheet.then_some("true")} inert={frame.area(place).is_none()}>
+            <div key={place.as_str()} class="place" data-place={place.as_str()} data-sheet={is_sheet.then_some("true")} inert={!frame.shows(place)}>
                 { if is_sheet { handle.clone() } else { Html::default() } }
                 { panel }
             </div>
@@ -96,9 +102,25 @@ pub(super) fn use_frame(pane: &PanelProps, frame: &Frame, panels: Vec<(Place, Ht
     };
     html! {
         <main class="frame" ref={&root} data-flush={(frame.margin == 0).then_some("true")}
-            data-above-keyboard={frame.is_above_keyboard.then_some("true")}>
+            data-scrolls={(!frame.rows.is_empty()).then_some("true")} data-above-keyboard={frame.is_above_keyboard.then_some("true")}>
             <Positions root={&root} frame={frame.clone()} />
             { for panels.into_iter().map(slot) }
         </main>
     }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct GuidedFrameProps {
+    pub guided: Guided,
+    pub panels: Vec<(Place, Html)>,
+}
+
+/// The frame of a screen that has a guide.
+#[component]
+pub fn GuidedFrame(GuidedFrameProps { guided, panels }: &GuidedFrameProps) -> Html {
+    let frame = arrange(
+        Screen::Guided(*guided),
+        use_window_size(guided.is_presenting),
+    );
+    use_frame(&frame, panels.clone(), &Html::default())
 }

@@ -72,7 +72,7 @@ fn measure_panel(element: &Element, is_vertical: bool) -> Option<(f64, f64)> {
 
 /// The state that all splitters share, with their event handlers.
 #[derive(Clone)]
-pub(in crate::views) struct Splitters {
+pub(super) struct Splitters {
     host: Host,
     /// The drag in progress, if any.
     drag_start: Rc<Cell<Option<DragStart>>>,
@@ -81,7 +81,7 @@ pub(in crate::views) struct Splitters {
 
 /// Returns the state for the splitters of one screen.
 #[hook]
-pub(in crate::views) fn use_splitters(host: &Host, strings: &'static Strings) -> Splitters {
+pub(super) fn use_splitters(host: &Host, strings: &'static Strings) -> Splitters {
     Splitters {
         host: host.clone(),
         drag_start: use_memo((), |()| Cell::default()),
@@ -188,7 +188,7 @@ fn pointer_position(event: &PointerEvent, is_vertical: bool) -> f64 {
     })
 }
 
-pub(in crate::views) fn render_splitter(splitters: &Splitters, splitter: Splitter) -> Html {
+pub(super) fn render_splitter(splitters: &Splitters, splitter: Splitter) -> Html {
     let [press, drag, release, reset, key, focus] = std::array::from_fn(|_| splitters.clone());
     let is_vertical = splitter != Splitter::Store;
     let strings = &splitters.strings.app;
