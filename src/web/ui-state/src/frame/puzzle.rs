@@ -54,7 +54,7 @@ impl Arranger<Guided> {
             }
             Board::Cluster { .. } if shape == Shape::Projector => {
                 let [left, right] = columns(720);
-                self.stack(&left, 715, Place::Members, Place::Logs);
+                self.stack(&left, 680, Place::Members, Place::Logs);
                 self.put(Place::Moves, right);
             }
             Board::Cluster { .. } => {
