@@ -9,7 +9,7 @@ use session::view::BranchSummary;
 use ui_base::{
     drawing::{
         formatting::format_seconds,
-        geometry::{svg_number, text, time::Lane},
+        geometry::{labels::RowPlacer, svg_number, text, time::Lane},
     },
     i18n::Strings,
 };
@@ -57,23 +57,19 @@ fn branch_path(diagram: &TimelineDiagram<'_>, index: usize, y: f64) -> (String, 
     (format!("{path}H{}", svg_number(end.max(start))), start)
 }
 
-/// Renders one branch. `free_x` holds each row's first x that is free for a label, and is advanced
-/// past this branch's label.
+/// Renders one branch, with its name if `labels` has room for it.
 fn render_branch(
     diagram: &TimelineDiagram<'_>,
     index: usize,
     y: f64,
-    free_x: &mut [f64; 2],
+    labels: &mut RowPlacer,
 ) -> Html {
     let branch = &diagram.view.branches[index];
     let (path, start) = branch_path(diagram, index, y);
-    let row_free_x = &mut free_x[index.min(1)];
-    let label_width = text::sans_width(&branch.name, 11.5);
-    let x = (start + 5.0).max(6.0);
-    let fits = x >= *row_free_x && x + label_width + 4.0 <= diagram.width;
-    if fits {
-        *row_free_x = x + label_width + 10.0;
-    }
+    let label_x = labels.place(
+        text::sans_width(&branch.name, 11.5),
+        [(start + 5.0).max(6.0)],
+    );
     let fork = branch
         .parent
         .map(|(parent, at)| (diagram.time_to_x(at), y + row_offset(parent)));
@@ -88,7 +84,7 @@ fn render_branch(
             if let Some((x, y)) = fork {
                 <circle cx={svg_number(x)} cy={svg_number(y)} r="3.5" />
             }
-            if fits {
+            if let Some(x) = label_x {
                 <text x={svg_number(x)} y={svg_number(y + row_offset(index) + if index == 0 { 13.0 } else { -2.5 })}>
                     { branch.name.clone() }
                 </text>
@@ -102,11 +98,11 @@ pub fn render_branches_row(diagram: &TimelineDiagram<'_>) -> Html {
     let Some(y) = diagram.lane_center_y(Lane::Branches) else {
         return html! {};
     };
-    let mut free = [0.0; 2];
+    let mut labels = RowPlacer::new(0.0, diagram.width);
     let count = diagram.view.branches.len();
     html! {
         <g class="lane" role="group" aria-label={diagram.strings.timeline().branches}>
-            { for (0..count).map(|index| render_branch(diagram, index, y, &mut free)) }
+            { for (0..count).map(|index| render_branch(diagram, index, y, &mut labels)) }
         </g>
     }
 }

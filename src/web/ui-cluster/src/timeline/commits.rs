@@ -10,13 +10,14 @@ use super::{
 use crate::{i18n::ClusterStrings as _, log::labels::entry_kind_label};
 use session::view::CommitMark;
 use ui_base::drawing::geometry::{
-    Point, svg_number,
-    time::{Lane, which_labels_fit},
+    Point, labels::RowPlacer, svg_number, text::sans_width, time::Lane,
 };
 use units::Micros;
 
 /// The base-2 logarithm of the number of entries at which a bar reaches its full height.
 const FULL_BAR_LOG2_ENTRIES: f64 = 7.0;
+/// The distance from a tick to its label.
+const LABEL_OFFSET: f64 = 4.5;
 
 /// Returns the accessible name of a commit mark: the index, kind and revision of one entry, or the
 /// count of several.
@@ -48,7 +49,7 @@ fn render_commit_glyph(commit: &CommitMark, label: Option<String>) -> Html {
                 x={svg_number(-width / 2.0)} y={svg_number(top)} width={svg_number(width)}
                 height={svg_number(8.0 - top)} />
             if let Some(label) = label {
-                <text x="4.5" y="4">{ label }</text>
+                <text x={svg_number(LABEL_OFFSET)} y="4">{ label }</text>
             }
         </>
     }
@@ -85,15 +86,21 @@ pub fn render_commits_row(diagram: &TimelineDiagram<'_>) -> Html {
         .iter()
         .map(|commit| diagram.time_to_x(commit.time))
         .collect();
-    let labels: Vec<String> = commits
+    let mut row = RowPlacer::new(0.0, diagram.time_to_x(diagram.view.end).min(diagram.width));
+    let lost = diagram
+        .view
+        .dropped
         .iter()
-        .map(|commit| match commit.revision {
-            Some(revision) => format!("rev {revision}"),
-            None => String::new(),
-        })
-        .collect();
-    let label_fits = which_labels_fit(&xs, &labels, 11.0, diagram.time_to_x(diagram.view.end));
+        .map(|entry| diagram.time_to_x(entry.at));
+    for x in xs.iter().copied().chain(lost) {
+        row.reserve(x - 1.0, x + 1.0);
+    }
     let marks = commits.iter().enumerate().map(|(index, commit)| {
+        let label = commit.revision.map(|revision| format!("rev {revision}"));
+        let label = label.filter(|label| {
+            row.place(sans_width(label, 11.0), [xs[index] + LABEL_OFFSET])
+                .is_some()
+        });
         render_mark(Mark {
             kind: "commit",
             position: Point::new(xs[index], y),
@@ -106,7 +113,7 @@ pub fn render_commits_row(diagram: &TimelineDiagram<'_>) -> Html {
                 commit.revision,
             ),
             tab_stop: index + 1 == commits.len(),
-            glyph: render_commit_glyph(commit, label_fits[index].then(|| labels[index].clone())),
+            glyph: render_commit_glyph(commit, label),
         })
     });
     render_row_of_marks(

@@ -8,6 +8,7 @@ use super::{
     playhead::{line_x, now_label_range},
 };
 use ui_base::drawing::geometry::{
+    labels::RowPlacer,
     svg_number, text,
     time::{LANE_HEIGHT, RULER_HEIGHT, format_tick_label},
 };
@@ -34,17 +35,16 @@ pub fn render_ruler(diagram: &TimelineDiagram<'_>, height: f64) -> Html {
             format!("M0 {y}H{}", svg_number(diagram.width))
         }))
         .collect();
-    let now = line_x(diagram.lens, diagram.view.end, diagram.width);
-    let now = diagram
-        .view
-        .past
-        .then(|| now_label_range(diagram.view.end, now, diagram.width));
+    let mut row = RowPlacer::new(0.0, diagram.width);
+    if diagram.view.past {
+        let now = line_x(diagram.lens, diagram.view.end, diagram.width);
+        let (from, to) = now_label_range(diagram.view.end, now, diagram.width);
+        row.reserve(from, to);
+    }
     let labels = positions.filter_map(|(at, x)| {
-        let (x, label) = (x + 4.0, format!("{} s", format_tick_label(at, step)));
-        let end = x + text::sans_width(&label, 11.0);
-        // Skip a label that would be cut off by the edge or overlap the "now" label.
-        let fits = end < diagram.width && now.is_none_or(|(from, to)| end < from || to < x);
-        fits.then(|| html! { <text key={at.0} x={svg_number(x)} y="16">{ label }</text> })
+        let label = format!("{} s", format_tick_label(at, step));
+        let x = row.place(text::sans_width(&label, 11.0), [x + 4.0])?;
+        Some(html! { <text key={at.0} x={svg_number(x)} y="16">{ label }</text> })
     });
     html! {
         <g class="ruler" aria-hidden="true">

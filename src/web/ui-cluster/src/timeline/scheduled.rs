@@ -7,9 +7,14 @@ use crate::i18n::ClusterStrings as _;
 use session::view::{Scheduled, ScheduledKind};
 use ui_base::drawing::{
     formatting::format_seconds,
-    geometry::{svg_number, text, time::Lane},
+    geometry::{labels::RowPlacer, svg_number, text, time::Lane},
 };
 use units::{LeaseId, Micros};
+
+const FONT_SIZE: f64 = 11.5;
+const MARK_RADIUS: f64 = 5.0;
+/// The distance from the middle of a mark to its label.
+const LABEL_OFFSET: f64 = 10.0;
 
 /// The shape, position and label of a scheduled event.
 struct ScheduledMark {
@@ -18,7 +23,7 @@ struct ScheduledMark {
     kind: &'static str,
     path: &'static str,
     text: String,
-    prefers_label_before: bool,
+    is_expiry: bool,
     /// The x where the lease's line starts. The line is drawn again on top of the dimming overlay.
     lease_start_x: f64,
 }
@@ -39,7 +44,7 @@ fn expiry_mark(
         kind: "expiry",
         path: "M-4.5 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0M-2-2l4 4M2-2l-4 4",
         text: (diagram.strings.timeline().expires_at)(&name, &format_seconds(time)),
-        prefers_label_before: true,
+        is_expiry: true,
         lease_start_x: diagram.time_to_x(from) + 4.0,
     }
 }
@@ -65,56 +70,41 @@ fn scheduled_mark(diagram: &TimelineDiagram<'_>, event: &Scheduled) -> Option<Sc
                 kind: "timeout",
                 path: "M0-6.5L6.5 0 0 6.5-6.5 0z",
                 text,
-                prefers_label_before: false,
+                is_expiry: false,
                 lease_start_x: 0.0,
             })
         }
     }
 }
 
-/// Returns the x offset and text anchor of a scheduled event's label, using only the space from
-/// `free` to `width`. Returns `None` if it does not fit.
-fn place_label(event: &ScheduledMark, free: f64, width: f64) -> Option<(f64, &'static str)> {
-    let label_width = text::sans_width(&event.text, 11.5);
-    if event.prefers_label_before && event.x - 9.0 - label_width >= free {
-        Some((-8.0, "end"))
-    } else if event.x - 7.0 >= free && event.x + 11.0 + label_width <= width {
-        Some((11.0, "start"))
-    } else {
-        None
-    }
-}
-
 /// Renders the lines of leases that expire beyond the right edge. The first one gets a label if
 /// there is space. If there is little, the label has only the time.
-fn render_offscreen_lease_expiries(diagram: &TimelineDiagram<'_>, free: f64) -> Html {
+fn render_offscreen_lease_expiries(diagram: &TimelineDiagram<'_>, row: &mut RowPlacer) -> Html {
     let is_offscreen = |event: &&Scheduled| event.time > diagram.lens.end() && !diagram.view.past;
     let events = diagram.view.scheduled.iter().filter(is_offscreen);
     let events = events
         .filter_map(|event| Some((event.time, scheduled_mark(diagram, event)?)))
-        .filter(|(_, event)| event.prefers_label_before);
-    let label_start = |label: &str| diagram.width - text::sans_width(label, 11.5) - 26.0;
+        .filter(|(_, event)| event.is_expiry);
     let line = |(index, (time, event)): (usize, (Micros, ScheduledMark))| {
         let short = (diagram.strings.timeline().expires_at)("", &format_seconds(time));
-        let label = [event.text.as_str(), short.trim_start()]
-            .into_iter()
-            .find(|label| index == 0 && label_start(label) >= free);
-        let from = event.lease_start_x;
-        let to = label.map_or(diagram.width, |label| label_start(label) - 6.0);
+        let texts = [event.text.as_str(), short.trim_start()].into_iter();
+        let label = texts.filter(|_| index == 0).find_map(|text| {
+            let text = format!("{text} →");
+            let width = text::sans_width(&text, FONT_SIZE);
+            Some((row.place(width, [diagram.width - 6.0 - width])?, text))
+        });
+        let to = label.as_ref().map_or(diagram.width, |(x, _)| x - 6.0);
         let path = format!(
             "M{} {}H{}",
-            svg_number(from),
+            svg_number(event.lease_start_x),
             svg_number(event.y),
             svg_number(to)
         );
         html! {
             <g class="plan" data-kind="expiry">
                 <path class="lease-line" d={path} />
-                if let Some(label) = label {
-                    <text x={svg_number(diagram.width - 6.0)} y={svg_number(event.y + 4.0)}
-                        text-anchor="end">
-                        { label.to_owned() }{ " →" }
-                    </text>
+                if let Some((x, text)) = label {
+                    <text x={svg_number(x)} y={svg_number(event.y + 4.0)}>{ text }</text>
                 }
             </g>
         }
@@ -122,50 +112,60 @@ fn render_offscreen_lease_expiries(diagram: &TimelineDiagram<'_>, free: f64) -> 
     html! { <>{ for events.enumerate().map(line) }</> }
 }
 
-/// Renders the scheduled events, earliest first. A label is omitted if it would overlap the
-/// previous event or the past.
+/// Renders one event. Its label begins at `label_x`, if there is room for it.
+fn render_scheduled_mark(event: ScheduledMark, label_x: Option<f64>) -> Html {
+    let offset = label_x.map(|x| x - event.x);
+    // End the lease's line at the label instead of striking through it.
+    let line_end = offset.filter(|x| *x < 0.0).map_or(-6.0, |x| x - 4.0);
+    let line_start = event.lease_start_x - event.x;
+    html! {
+        <g class="plan" data-kind={event.kind}
+            transform={format!("translate({} {})", svg_number(event.x), svg_number(event.y))}>
+            <title>{ event.text.clone() }</title>
+            <path d={event.path} />
+            if event.is_expiry && line_start < line_end {
+                <path class="lease-line" d={format!("M{} 0H{}", svg_number(line_start), svg_number(line_end))} />
+            }
+            if let Some(x) = offset {
+                <text x={svg_number(x)} y="4">{ event.text }</text>
+            }
+        </g>
+    }
+}
+
+/// Renders the scheduled events. Their labels lie after the playhead, and earlier events get theirs first.
 pub fn render_scheduled_events(diagram: &TimelineDiagram<'_>) -> Html {
-    let now = diagram.time_to_x(diagram.view.at);
-    let (mut free_lease, mut free_term) = (now + 4.0, now + 4.0);
     let shown = diagram.view.scheduled.iter();
     let shown =
         shown.filter(|event| diagram.lens.contains(event.time) && event.time >= diagram.view.at);
-    let marks = shown.filter_map(|event| scheduled_mark(diagram, event)).map(|event| {
-        let free = if event.prefers_label_before {
-            &mut free_lease
+    let events: Vec<_> = shown
+        .filter_map(|event| scheduled_mark(diagram, event))
+        .collect();
+    let mut terms = RowPlacer::new(diagram.time_to_x(diagram.view.at), diagram.width);
+    let mut leases = terms.clone();
+    for event in &events {
+        let row = if event.is_expiry {
+            &mut leases
         } else {
-            &mut free_term
+            &mut terms
         };
-        let position = place_label(&event, *free, diagram.width).filter(|_| !diagram.view.past);
-        *free = match position {
-            Some((x, "start")) => event.x + x + text::sans_width(&event.text, 11.5) + 6.0,
-            Some(_) | None => free.max(event.x + 9.0),
+        row.reserve(event.x - MARK_RADIUS, event.x + MARK_RADIUS);
+    }
+    let mark = |event: ScheduledMark| {
+        let width = text::sans_width(&event.text, FONT_SIZE);
+        let [before, after] = [event.x - LABEL_OFFSET - width, event.x + LABEL_OFFSET];
+        let label_x = match event.is_expiry {
+            _ if diagram.view.past => None,
+            true => leases.place(width, [before, after]),
+            false => terms.place(width, [after, before]),
         };
-        // End the lease's line at the label instead of striking through it.
-        let line_end = match position {
-            Some((x, "end")) => x - text::sans_width(&event.text, 11.5) - 4.0,
-            Some(_) | None => -6.0,
-        };
-        let line = format!("M{} 0H{}", svg_number(event.lease_start_x - event.x), svg_number(line_end));
-        html! {
-            <g class="plan" data-kind={event.kind}
-                transform={format!("translate({} {})", svg_number(event.x), svg_number(event.y))}>
-                <title>{ event.text.clone() }</title>
-                <path d={event.path} />
-                if event.prefers_label_before && event.lease_start_x - event.x < line_end {
-                    <path class="lease-line" d={line} />
-                }
-                if let Some((x, anchor)) = position {
-                    <text x={svg_number(x)} y="4" text-anchor={anchor}>{ event.text }</text>
-                }
-            </g>
-        }
-    });
-    let marks: Vec<Html> = marks.collect();
+        render_scheduled_mark(event, label_x)
+    };
+    let marks: Vec<Html> = events.into_iter().map(mark).collect();
     html! {
         <g class="plans">
             { for marks }
-            { render_offscreen_lease_expiries(diagram, free_lease) }
+            { render_offscreen_lease_expiries(diagram, &mut leases) }
         </g>
     }
 }

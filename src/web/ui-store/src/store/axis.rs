@@ -8,7 +8,7 @@ use super::{StoreDiagram, layout::LeaseScale};
 use playground_logic::forecast::HORIZON_SECS;
 use ui_base::{
     drawing::{
-        geometry::{Point, svg_number, text::sans_width},
+        geometry::{Point, labels::RowPlacer, svg_number, text::sans_width},
         svg::{self, centered_rect},
     },
     labels,
@@ -17,32 +17,24 @@ use ui_base::{
 const NUMBERS_Y: f64 = AXIS_HEIGHT - 15.0;
 pub(super) const AXIS_HEIGHT: f64 = 60.0;
 const TITLE_Y: f64 = 19.0;
-/// The space that labels leave on each side of the handle.
-const HANDLE_GAP: f64 = 4.0;
+/// The width of the mark for skipped revisions.
+const GAP_MARK_WIDTH: f64 = 4.0;
 
 impl StoreDiagram<'_> {
     /// Returns the revisions that get a number on the axis, spaced so that the numbers don't
     /// overlap.
     pub(super) fn numbered_revisions(&self) -> Vec<u64> {
         let (first, last) = self.view.window;
-        let needed = sans_width(&last.to_string(), 14.0) + 10.0;
+        let width = sans_width(&last.to_string(), 14.0);
         if self.view.columns.len() as u64 <= last - first {
-            let mut free_until = f64::MAX;
-            let has_room = |revision: &u64| {
-                let x = self.layout.revision_x(*revision);
-                (x <= free_until).then(|| free_until = x - needed).is_some()
-            };
-            return self
-                .view
-                .columns
-                .iter()
-                .rev()
-                .copied()
-                .filter(has_room)
+            let mut row = RowPlacer::new(0.0, self.layout.size.w);
+            let newest_first = self.view.columns.iter().rev().copied();
+            return newest_first
+                .filter(|revision| row.place_centered(width, self.layout.revision_x(*revision)))
                 .collect();
         }
         let mut strides = [1, 2, 5, 10, 20].into_iter();
-        let stride = strides.find(|stride| *stride as f64 * self.layout.step >= needed);
+        let stride = strides.find(|stride| *stride as f64 * self.layout.step >= width + 10.0);
         (first..=last)
             .filter(|revision| revision % stride.unwrap_or(25) == 0)
             .collect()
@@ -50,33 +42,25 @@ impl StoreDiagram<'_> {
 
     pub fn render_axis(&self) -> Html {
         let (layout, y) = (self.layout, NUMBERS_Y);
-        let handle_x = self.handle_x();
-        let half_number = sans_width(&self.view.window.1.to_string(), 14.0) / 2.0;
-        let clearance = self.handle_width() / 2.0 + half_number + HANDLE_GAP;
-        let mut parts: Vec<Html> = layout
-            .scale
-            .map(|scale| self.render_lease_axis(scale))
-            .into_iter()
-            .collect();
-        let title_end = layout.margin + sans_width(self.strings.revision, 12.5) - 4.0;
-        let mut free_from = 0.0;
+        let mut row = RowPlacer::new(0.0, layout.size.w);
+        if self.shows_read_revision_handle() {
+            let (middle, half) = (self.handle_middle_x(), self.handle_width() / 2.0);
+            row.reserve(middle - half, middle + half);
+        }
+        let mut parts = Vec::from_iter(
+            layout
+                .scale
+                .map(|scale| self.render_lease_axis(scale, &mut row)),
+        );
+        let title = self.strings.revision;
         if !layout.has_names_above
-            && (!self.shows_read_revision_handle()
-                || handle_x - self.handle_width() / 2.0 > title_end)
+            && let Some(x) = row.place(sans_width(title, 12.5), [layout.margin])
         {
-            parts.push(svg::text(
-                "store-note",
-                Point::new(layout.margin, y),
-                12.5,
-                self.strings.revision,
-            ));
-            free_from = title_end;
+            parts.push(svg::text("store-note", Point::new(x, y), 12.5, title));
         }
         for revision in self.numbered_revisions() {
             let at = Point::new(layout.revision_x(revision), y);
-            let is_covered =
-                self.shows_read_revision_handle() && (at.x - handle_x).abs() <= clearance;
-            if !is_covered && at.x - half_number >= free_from {
+            if row.place_centered(sans_width(&revision.to_string(), 14.0), at.x) {
                 let class = if revision == self.view.revision {
                     "store-number newest middle"
                 } else {
@@ -97,9 +81,7 @@ impl StoreDiagram<'_> {
                     .midpoint(layout.revision_x(pair[1])),
                 y,
             );
-            if !self.shows_read_revision_handle()
-                || (at.x - handle_x).abs() > self.handle_width() / 2.0 + 5.0
-            {
+            if row.place_centered(GAP_MARK_WIDTH, at.x) {
                 let mark = svg::path(
                     "store-arrow",
                     format!("M{}m-5 5l4 -10m2 10l4 -10", at.to_svg_coords()),
@@ -137,7 +119,7 @@ impl StoreDiagram<'_> {
         html! { <g aria-hidden="true">{ for parts }</g> }
     }
 
-    fn render_lease_axis(&self, scale: LeaseScale) -> Html {
+    fn render_lease_axis(&self, scale: LeaseScale, row: &mut RowPlacer) -> Html {
         let (layout, height) = (self.layout, AXIS_HEIGHT);
         let area = centered_rect(layout.now_x, layout.size.w, height / 2.0, height);
         let mut parts = vec![svg::rect("store-future-ground", area, 0.0)];
@@ -151,24 +133,18 @@ impl StoreDiagram<'_> {
             (false, false) => self.strings.leases_short.to_owned(),
         };
         parts.push(svg::text("store-lease-title", at, 13.0, title));
-        // Without a title row, the *now* label occupies the position of the zero tick.
-        for time in scale.ticks() {
+        // The end of the scale says the most, so it is placed first.
+        for time in scale.ticks().into_iter().rev() {
             let at = Point::new(scale.left + scale.bar_length(time), NUMBERS_Y);
-            if self.future.is_some()
-                && (at.x - self.handle_x()).abs() < self.handle_width() / 2.0 + 36.0
-            {
-                continue;
-            }
-            let class = match time == scale.span {
-                true => "store-note end",
-                false => "store-note middle",
+            let label = labels::format_duration(time, self.strings.units);
+            let width = sans_width(&label, 12.0);
+            let (class, left) = match time == scale.span {
+                true => ("store-note end", at.x - width),
+                false => ("store-note middle", at.x - width / 2.0),
             };
-            parts.push(svg::text(
-                class,
-                at,
-                12.0,
-                labels::format_duration(time, self.strings.units),
-            ));
+            if row.place(width, [left]).is_some() {
+                parts.push(svg::text(class, at, 12.0, label));
+            }
         }
         svg::group("store-lease-axis", parts)
     }
@@ -200,12 +176,17 @@ impl StoreDiagram<'_> {
         )
     }
 
+    /// Returns the middle of the handle's tab, which stays in view when its tip is at the left edge.
+    fn handle_middle_x(&self) -> f64 {
+        self.handle_x().max(self.handle_width() / 2.0 + 3.0)
+    }
+
     /// Renders the handle. To a screen reader, its range continues past the newest revision, in seconds.
     pub fn render_read_handle(&self, onkeydown: Callback<KeyboardEvent>) -> Html {
         let value = self.read_revision() + self.future.map_or(0, |future| future.seconds);
         let max = self.view.revision + if self.can_look_ahead { HORIZON_SECS } else { 0 };
         let half = self.handle_width() / 2.0;
-        let at = Point::new(self.handle_x().max(half + 3.0), NUMBERS_Y);
+        let at = Point::new(self.handle_middle_x(), NUMBERS_Y);
         // A tab with a grip, whose tip stands on the rail.
         let (width, tip) = (
             2.0 * half,

@@ -8,11 +8,14 @@ use super::{StoreDiagram, layout::MARGIN};
 use lesson::{Highlight, Target, Text};
 use session::view::KeyVersion;
 use ui_base::drawing::{
-    geometry::{Point, text::sans_width},
-    svg,
+    geometry::{Point, Rect, labels::Placer, text::sans_width},
+    svg::{self, centered_rect},
 };
 
 const FONT_SIZE: f64 = 14.0;
+const LABEL_HEIGHT: f64 = 20.0;
+/// The distances from a row to the middle of its callout, the preferred one first.
+const DROPS: [f64; 5] = [20.0, 18.0, 16.0, 14.0, 12.0];
 
 /// The settings with which a lesson step presents the store diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -96,13 +99,39 @@ impl StoreDiagram<'_> {
     /// Renders the lesson's callout labels. A label is skipped if its target isn't drawn, or if it
     /// doesn't fit in the space below its key's row.
     pub(super) fn render_callouts(&self, callouts: &[Callout]) -> Html {
+        let layout = self.layout;
+        let leases = layout.leases.iter().zip(&self.view.leases);
+        let keyless = leases
+            .filter(|(_, lease)| lease.key_count == 0)
+            .map(|(y, _)| y);
+        let name_height = if layout.has_names_above { 16.0 } else { 0.0 };
+        let band = |y: &f64| {
+            centered_rect(
+                0.0,
+                layout.size.w,
+                y - name_height / 2.0,
+                layout.lane_height + name_height,
+            )
+        };
+        let mut placer = Placer {
+            bounds: Rect::new(Point::default(), layout.size),
+            labels: layout
+                .rows
+                .iter()
+                .chain(&layout.watches)
+                .chain(keyless)
+                .map(band)
+                .collect(),
+            ..Placer::default()
+        };
         let drawn = callouts
             .iter()
-            .filter_map(|callout| self.render_callout(callout));
+            .filter(|callout| !callout.text.is_empty())
+            .filter_map(|callout| self.render_callout(callout, &mut placer));
         svg::group("store-callouts", drawn.collect())
     }
 
-    fn render_callout(&self, callout: &Callout) -> Option<Html> {
+    fn render_callout(&self, callout: &Callout, placer: &mut Placer) -> Option<Html> {
         let (layout, rows) = (self.layout, &self.view.rows);
         let index = rows.iter().position(|row| row.key == callout.key)?;
         let values = &rows[index].values;
@@ -116,36 +145,22 @@ impl StoreDiagram<'_> {
             }
         };
         let top = layout.rows[index] + layout.lane_height / 2.0 + 3.0;
-        let keyless = layout
-            .leases
-            .iter()
-            .zip(&self.view.leases)
-            .filter(|(_, lease)| lease.key_count == 0);
-        let others = layout
-            .rows
-            .iter()
-            .chain(&layout.watches)
-            .chain(keyless.map(|(y, _)| y));
-        let next = others.filter(|y| **y > top).map(|y| {
-            y - layout.lane_height / 2.0 - if layout.has_names_above { 16.0 } else { 0.0 }
-        });
-        let free_height = next.fold(layout.size.h, f64::min) - top;
-        let end = Point::new(x + 12.0, top + (free_height - 10.0).min(20.0));
-        let fits = !callout.text.is_empty()
-            && free_height >= 22.0
-            && end.x + sans_width(&callout.text, FONT_SIZE) < layout.size.w;
-        fits.then(|| {
-            let start = Point::new(x, top).to_svg_coords();
-            let corner = Point::new(x, end.y).to_svg_coords();
-            let hook = format!("M{start}Q{corner} {}", end.to_svg_coords());
-            let text = callout.text.clone();
-            svg::group(
-                "store-callout",
-                vec![
-                    svg::path("store-arrow", hook),
-                    svg::text("", end.translated(6.0, 0.0), FONT_SIZE, text),
-                ],
-            )
-        })
+        let (left, width) = (x + 18.0, sans_width(&callout.text, FONT_SIZE));
+        let area = placer
+            .place(DROPS.map(|drop| centered_rect(left, left + width, top + drop, LABEL_HEIGHT)))?;
+        let at = Point::new(left, area.center().y);
+        let [start, corner, end] = [
+            Point::new(x, top),
+            Point::new(x, at.y),
+            at.translated(-6.0, 0.0),
+        ]
+        .map(Point::to_svg_coords);
+        Some(svg::group(
+            "store-callout",
+            vec![
+                svg::path("store-arrow", format!("M{start}Q{corner} {end}")),
+                svg::text("", at, FONT_SIZE, callout.text.clone()),
+            ],
+        ))
     }
 }

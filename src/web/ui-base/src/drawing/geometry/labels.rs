@@ -45,6 +45,44 @@ impl Placer {
     }
 }
 
+/// A [`Placer`] for labels that share one line, such as the numbers of an axis. It takes x coordinates only.
+#[derive(Clone, Debug)]
+pub struct RowPlacer(Placer);
+
+impl RowPlacer {
+    /// The space that a label leaves on each side.
+    const GAP: f64 = 3.0;
+
+    pub fn new(left: f64, right: f64) -> Self {
+        Self(Placer {
+            bounds: Self::span(left, right),
+            ..Placer::default()
+        })
+    }
+
+    const fn span(left: f64, right: f64) -> Rect {
+        Rect::new(Point::new(left, 0.0), Size::new(right - left, TEXT_HEIGHT))
+    }
+
+    /// Keeps labels away from a shape.
+    pub fn reserve(&mut self, left: f64, right: f64) {
+        self.0.labels.push(Self::span(left, right));
+    }
+
+    /// Returns the first of `lefts` at which a label of this `width` can begin, and keeps later labels away
+    /// from it.
+    pub fn place(&mut self, width: f64, lefts: impl IntoIterator<Item = f64>) -> Option<f64> {
+        let area = |left: f64| Self::span(left - Self::GAP, left + width + Self::GAP);
+        let placed = self.0.place(lefts.into_iter().map(area))?;
+        Some(placed.x + Self::GAP)
+    }
+
+    /// Places a label whose middle is at `x`. Returns `false` if there is no room.
+    pub fn place_centered(&mut self, width: f64, x: f64) -> bool {
+        self.place(width, [x - width / 2.0]).is_some()
+    }
+}
+
 /// The position of a label relative to its message.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct LabelPosition {
@@ -171,4 +209,18 @@ pub fn place_message_labels(
         .zip(candidates)
         .map(&mut place_label)
         .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::RowPlacer;
+
+    #[test]
+    fn a_row_keeps_labels_clear_of_shapes_edges_and_each_other() {
+        let mut row = RowPlacer::new(0.0, 100.0);
+        row.reserve(40.0, 50.0);
+        assert_eq!(row.place(20.0, [-5.0, 30.0, 55.0]), Some(55.0));
+        assert_eq!(row.place(10.0, [70.0, 77.0, 95.0]), None);
+        assert!(row.place_centered(20.0, 20.0));
+    }
 }

@@ -1,7 +1,6 @@
 //! Geometry of the timeline: the visible time window, conversions between time and pixels, ruler
-//! ticks, and the lanes and labels that fit.
+//! ticks, and the lanes that fit.
 
-use super::text;
 use units::Micros;
 
 /// The height of the timeline's ruler.
@@ -190,22 +189,6 @@ pub fn format_tick_label(at: Micros, step: Micros) -> String {
     format!("{}.{}", at.as_secs(), &thousandths[..digits])
 }
 
-/// Returns, for each timeline marker, whether its label is nonempty and ends before the next marker
-/// or the right edge.
-pub fn which_labels_fit(
-    positions: &[f64],
-    labels: &[String],
-    font_size: f64,
-    width: f64,
-) -> Vec<bool> {
-    let fits = |(index, label): (usize, &String)| {
-        let end = positions[index] + 4.0 + text::sans_width(label, font_size);
-        let next = positions.get(index + 1).copied().unwrap_or(width);
-        !label.is_empty() && end + 3.0 <= next
-    };
-    labels.iter().enumerate().map(fits).collect()
-}
-
 /// A lane of the timeline, which shows one kind of event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lane {
@@ -352,17 +335,6 @@ mod tests {
                 text
             );
         }
-    }
-
-    #[test]
-    fn label_is_hidden_if_it_would_overlap_the_next_mark() {
-        let labels = ["r2", "r3", "", "r4"].map(str::to_owned);
-        let fits = which_labels_fit(&[0.0, 10.0, 60.0, 90.0], &labels, 11.0, 120.0);
-        assert_eq!(fits, [false, true, false, true]);
-        assert_eq!(
-            which_labels_fit(&[110.0], &labels[..1], 11.0, 120.0),
-            [false]
-        );
     }
 
     #[test]
