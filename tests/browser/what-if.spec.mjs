@@ -10,6 +10,7 @@ const open = (browser, appUrl, { query = "", ...options } = {}) =>
   Learner.open(browser, appUrl, { query: `&mode=playground${query}`, reducedMotion: "reduce", ...options });
 const entry = (user, text) => user.page.locator(".entry", { hasText: text }).first();
 const effects = (user) => user.page.locator(".comparison__result > h3");
+const drawnValues = (user, run) => user.page.getByRole("region", { name: run, exact: true }).locator(".store-text");
 
 test("what if: an edit is compared, survives a reload and a link, and can be kept", async ({ browser, appUrl }) => {
   const user = await open(browser, appUrl);
@@ -23,6 +24,8 @@ test("what if: an edit is compared, survives a reload and a link, and can be kep
   await page.getByLabel("The changed command").fill("put a secret");
   await page.keyboard.press("Enter");
   await expect(effects(user)).toContainText("prints secret instead of old");
+  await expect(drawnValues(user, "Original")).toHaveText(["old"]);
+  await expect(drawnValues(user, "What if")).toHaveText(["secret"]);
   expect(await violations(page)).toEqual([]);
   await page.reload();
   await expect(effects(user)).toContainText("prints secret instead of old");
@@ -73,6 +76,7 @@ test("what if: a phone needs no typing, and counts who wins", async ({ browser, 
   await page.locator(".entry__actions").getByRole("button", { name: "假如…" }).tap();
   await user.button("不带租约").tap();
   await expect(effects(user)).toContainText("此刻 a 存在");
+  await expect(drawnValues(user, "假如")).toHaveText(["1"]);
   await user.button("返回").tap();
 
   await entry(user, "当选").locator(".entry__why").tap();

@@ -8,7 +8,7 @@ use session::{
 use units::{Map, MemberIndex, Micros, Names};
 
 use crate::{
-    Change, Command, Effect, Item, KeyTable, Note, Outcome, Task as _, Timings, Title,
+    Change, Command, Effect, Item, KeyDifferences, Note, Outcome, Task as _, Timings, Title,
     effects::main_effects,
     items::{Key, Keyed, read_items},
     keys::compare_keys,
@@ -30,8 +30,7 @@ pub struct Comparison {
     /// The one or two main effects, the more serious first.
     pub effects: Vec<Effect>,
     pub rows: Vec<Row>,
-    /// `None` if the stores have the same history.
-    pub keys: Option<KeyTable>,
+    pub keys: KeyDifferences,
     /// The replay's names, with which the effects and notes are drawn.
     pub names: Names,
 }
@@ -417,7 +416,7 @@ pub(crate) fn compare(original: &Session, rebase: &Rebase, change: &Change) -> C
         (original, rebase),
         &comparer.rows,
         key_effect,
-        keys.is_some(),
+        keys.count > 0,
     );
     let (session, mut names) = (rebase.session(), rebase.session().names());
     let leases = effects.iter().filter_map(|effect| match effect {

@@ -1,5 +1,6 @@
 //! Compares the stores of the original and of a replay.
 
+use bytes::Bytes;
 use etcd::{
     State,
     api::{Request, request_op},
@@ -10,15 +11,51 @@ use session::{Pairing, Rebase, Session, view::WriteStatus};
 use sim::Trail;
 use units::{Arrange as _, LeaseId, Map, Micros};
 
-use crate::{
-    Contrast, Effect, KeyTable, comparison::TIME_DIFFERENCE_MIN, effects::Severity,
-    key_table::tabulate,
-};
+use crate::{Contrast, Effect, comparison::TIME_DIFFERENCE_MIN, effects::Severity};
 
-const KEYS_MAX: usize = 6;
+/// The number of differing keys that are drawn. Both stores then fit on a laptop's screen.
+const KEYS_MAX: usize = 4;
 
 /// If this many keys end differently, the main effect is their number.
 const MANY_KEYS: usize = 3;
+
+/// The keys whose histories differ. Each pair has the original first, and then the replay.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct KeyDifferences {
+    pub count: usize,
+    /// Whether to draw the whole stores, because they are small or no key differs.
+    pub are_all_drawn: bool,
+    /// The keys with the most serious differences. A lock's key can have another name in each run.
+    pub shown: [Vec<Bytes>; 2],
+    /// The first revision that changes one of those keys in a way that the other run does not.
+    pub first_revisions: [Option<u64>; 2],
+}
+
+impl KeyDifferences {
+    /// Returns how many keys `shown` stands for.
+    pub fn shown_count(&self) -> usize {
+        self.count.min(KEYS_MAX)
+    }
+
+    fn new(ranked: &[&KeyPair], stores: [&Store; 2]) -> Self {
+        let is_small = |store: &Store| store.keys(b"").nth(KEYS_MAX).is_none();
+        let shown = &ranked[..ranked.len().min(KEYS_MAX)];
+        let first_revision = |side: usize| {
+            let versions = shown
+                .iter()
+                .filter_map(|pair| pair.sides[side].after.get(pair.common));
+            versions.map(|version| version.revision.main).min()
+        };
+        let names = |side: usize| shown.iter().filter_map(|pair| pair.name(side)).collect();
+        Self {
+            count: ranked.len(),
+            are_all_drawn: ranked.is_empty()
+                || (ranked.len() <= KEYS_MAX && stores.into_iter().all(is_small)),
+            shown: [0, 1].map(names),
+            first_revisions: [0, 1].map(first_revision),
+        }
+    }
+}
 
 /// Returns the state of the member that has applied the most.
 pub(crate) fn state_of(session: &Session) -> Option<&State> {
@@ -30,9 +67,9 @@ pub(crate) fn state_of(session: &Session) -> Option<&State> {
 
 /// A key on one branch: its last version before the fork, and those after it.
 #[derive(Default)]
-pub(crate) struct Versions {
-    pub(crate) before: Option<KeyVersion>,
-    pub(crate) after: Vec<KeyVersion>,
+struct Versions {
+    before: Option<KeyVersion>,
+    after: Vec<KeyVersion>,
 }
 
 impl Versions {
@@ -48,15 +85,27 @@ impl Versions {
 }
 
 /// A key in the original and in the replay.
-pub(crate) struct KeyPair {
+struct KeyPair {
     /// Its name in the original.
-    pub(crate) key: Vec<u8>,
-    pub(crate) sides: [Versions; 2],
+    key: Vec<u8>,
+    /// Its name in each run that has changed it.
+    own_names: [Option<Vec<u8>>; 2],
+    sides: [Versions; 2],
     /// The number of versions after the fork that both have.
-    pub(crate) common: usize,
-    /// The start of a key that ends in the ID of its lease, as that of a lock does. The replay may give that ID to
-    /// another lease, so the whole name would mislead.
-    pub(crate) prefix_before_lease_id: Option<Vec<u8>>,
+    common: usize,
+    /// Whether it ends in the ID of its lease, as a lock's key does. The replay may give that ID to
+    /// another lease, so the original's name would mislead there.
+    is_named_after_lease: bool,
+}
+
+impl KeyPair {
+    /// Returns the key's name in one run, unless that run has no such lock key.
+    fn name(&self, side: usize) -> Option<Bytes> {
+        let is_known = !self.is_named_after_lease || self.sides[side].before.is_some();
+        let name = self.own_names[side].as_ref();
+        name.or(is_known.then_some(&self.key))
+            .map(|name| Bytes::copy_from_slice(name))
+    }
 }
 
 fn is_same_value(pairing: &Pairing, old: &KeyVersion, new: &KeyVersion) -> bool {
@@ -83,7 +132,7 @@ fn differing_keys(stores: [&Store; 2], pairing: &Pairing) -> Vec<KeyPair> {
     for (side, store) in stores.into_iter().enumerate() {
         // A restore or a lost disk changes keys without a new revision.
         let value_in = |store: &Store, key: &[u8]| store.get(key).map(|pair| pair.value);
-        let has_changed = |key: &&bytes::Bytes| {
+        let has_changed = |key: &&Bytes| {
             !store.key_versions(key, after.clone()).is_empty()
                 || value_in(store, key) != value_in(stores[1 - side], key)
         };
@@ -126,14 +175,14 @@ fn differing_keys(stores: [&Store; 2], pairing: &Pairing) -> Vec<KeyPair> {
             (old, new) => old.is_none() && new.is_none(),
         };
         let is_different = !ends_alike || common < old.after.len().max(new.after.len());
-        let prefix = sides.iter().zip(own).find_map(|(side, key)| {
+        let is_named_after_lease = sides.iter().zip(own).any(|(side, key)| {
             let key = key.as_ref().unwrap_or(name);
             let mut leased = side.all().filter(|version| version.lease != LeaseId::NONE);
-            leased
-                .find_map(|version| key.strip_suffix(format!("/{:x}", version.lease.0).as_bytes()))
+            leased.any(|version| key.ends_with(format!("/{:x}", version.lease.0).as_bytes()))
         });
         is_different.then(|| KeyPair {
-            prefix_before_lease_id: prefix.map(<[u8]>::to_vec),
+            is_named_after_lease,
+            own_names: own.clone(),
             key: name.clone(),
             sides,
             common,
@@ -210,7 +259,7 @@ impl<'a> Ends<'a> {
     }
 
     fn effect_on(&self, pair: &KeyPair) -> Option<Effect> {
-        if pair.prefix_before_lease_id.is_some() {
+        if pair.is_named_after_lease {
             return None;
         }
         let (key, [old, new], pairing) =
@@ -273,9 +322,9 @@ impl<'a> Ends<'a> {
 pub(crate) fn compare_keys(
     original: &Session,
     rebase: &Rebase,
-) -> (Option<Effect>, Option<KeyTable>) {
+) -> (Option<Effect>, KeyDifferences) {
     let Some((old, new)) = state_of(original).zip(state_of(rebase.session())) else {
-        return (None, None);
+        return (None, KeyDifferences::default());
     };
     let (keys, ends) = (
         differing_keys([&old.store, &new.store], rebase.pairing()),
@@ -310,17 +359,9 @@ pub(crate) fn compare_keys(
             }
             effect => Some(effect.clone()),
         });
-    let shown: Vec<&KeyPair> = ranked
-        .iter()
-        .take(KEYS_MAX)
-        .map(|(_, pair)| *pair)
-        .collect();
-    let table = (!shown.is_empty()).then(|| {
-        tabulate(
-            [original, rebase.session()],
-            &shown,
-            keys.len() - shown.len(),
-        )
-    });
-    (effect, table)
+    let pairs: Vec<&KeyPair> = ranked.iter().map(|(_, pair)| *pair).collect();
+    (
+        effect,
+        KeyDifferences::new(&pairs, [&old.store, &new.store]),
+    )
 }

@@ -87,6 +87,11 @@ impl Replay {
         (done.0 * 100 / total.0.max(1)).min(100)
     }
 
+    /// Returns the unchanged session. Once the replay has finished, both are at the same time.
+    pub const fn original(&self) -> &Session {
+        &self.original
+    }
+
     /// Returns the copy of the session that has the new branch.
     pub const fn session(&self) -> &Session {
         self.rebase.session()

@@ -56,6 +56,20 @@ pub struct PanelProps {
     pub follow: SharedSelection,
 }
 
+/// One run of a *What if…* comparison. `ui-terminal` computes it, and `ui-store` draws its store.
+#[derive(Clone, PartialEq)]
+pub struct ComparedRun {
+    /// Its host only displays the run.
+    pub pane: PanelProps,
+    pub title: &'static str,
+    /// The keys that differ. Each gets a row, even if this run never had it.
+    pub keys: Vec<bytes::Bytes>,
+    /// Whether the other keys are drawn too.
+    pub is_whole: bool,
+    /// The first revision in which those keys differ from the other run's.
+    pub first_difference: Option<u64>,
+}
+
 /// Returns the panel's properties with the latest host handle for `part`, and rerenders the
 /// component whenever that handle changes.
 #[hook]

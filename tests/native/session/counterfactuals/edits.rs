@@ -32,21 +32,10 @@ fn a_key_without_its_lease_survives() {
         ]
     );
     assert_eq!(replay.change().to_string(), "without `--lease=$LEASE`");
-    let table = replay
-        .comparison()
-        .and_then(|found| found.keys.clone())
-        .expect("the stores differ");
-    let columns = |stretches: &[what_if::Stretch]| {
-        stretches
-            .iter()
-            .map(|one| (one.columns, one.value.is_some(), one.lease.clone()))
-            .collect::<Vec<_>>()
-    };
-    assert_eq!(
-        columns(&table.keys[0].old),
-        [(1, true, Some("A".to_owned())), (1, false, None)]
-    );
-    assert_eq!(columns(&table.keys[0].new), [(2, true, None)]);
+    let keys = &replay.comparison().expect("it has finished").keys;
+    assert_eq!(keys.shown, [["/svc/a"], ["/svc/a"]]);
+    assert_eq!(keys.first_revisions, [Some(2), Some(2)]);
+    assert!(keys.are_all_drawn);
 }
 
 #[test]
@@ -66,7 +55,7 @@ fn without_a_failover_a_lease_expires_earlier() {
         "{lines:#?}"
     );
     assert_eq!(replay.change().to_string(), "without `sim kill infra1`");
-    assert_eq!(replay.comparison().map(|found| &found.keys), Some(&None));
+    assert_eq!(replay.comparison().map(|found| found.keys.count), Some(0));
 }
 
 #[test]
@@ -487,24 +476,28 @@ fn the_heading_names_a_client_that_ends_before_a_later_expiry() {
 }
 
 #[test]
-fn the_key_table_begins_where_the_histories_part() {
+fn a_large_store_is_drawn_with_only_the_keys_that_differ() {
     let session = played(
         "",
         &[
             ("put a 0", 1_000),
-            ("for i in $(seq 9); do put a $i; sleep 1; done", 10_000),
+            ("for i in $(seq 40); do put k$i $i; done", 10_000),
         ],
     );
     let replay = edited(&session, "put a 0", "put a x");
-    let table = replay
-        .comparison()
-        .and_then(|found| found.keys.clone())
-        .expect("the stores differ");
-    let values = table.keys[0]
-        .new
-        .iter()
-        .filter_map(|stretch| stretch.value.as_deref());
-    assert_eq!(values.collect::<Vec<_>>(), ["x", "1", "2", "3", "9"]);
+    let keys = &replay.comparison().expect("it has finished").keys;
+    assert!(!keys.are_all_drawn);
+    let model = replay.session().store_model(&session::model::ModelQuery {
+        only_keys: keys.shown[1].clone(),
+        ..session::model::ModelQuery::new(0, 4)
+    });
+    assert_eq!(Vec::from_iter(model.rows.iter().map(|row| &row.key)), ["a"]);
+    assert!(model.columns.contains(&2), "{:?}", model.columns);
+
+    let replay = edited(&session, "for i in", "");
+    let keys = &replay.comparison().expect("it has finished").keys;
+    assert_eq!((keys.shown_count(), keys.count), (4, 40));
+    assert_eq!(keys.first_revisions, [Some(3), None]);
 }
 
 #[test]

@@ -116,16 +116,17 @@ impl Session {
             .min(store.revision());
         let first = (last + 1).saturating_sub(span).max(oldest).min(last);
 
-        let matching: Vec<&Bytes> = tree::matching_keys(store, &query.filter).collect();
+        let is_filtered = !query.filter.is_empty() || !query.only_keys.is_empty();
+        let matching: Vec<&Bytes> = tree::matching_keys(store, &query.filter)
+            .filter(|key| query.only_keys.is_empty() || query.only_keys.contains(key))
+            .collect();
         // Looking up every key would take most of the time, and usually none has been deleted.
         let has_only_live_keys =
-            query.filter.is_empty() && last == store.revision() && matching.len() == store.alive();
+            !is_filtered && last == store.revision() && matching.len() == store.alive();
         // A filter also finds keys that were deleted before the window.
         let keys_since = |first: u64| -> Vec<&Bytes> {
             let has_row = |key: &&Bytes| {
-                has_only_live_keys
-                    || !query.filter.is_empty()
-                    || key_exists_in_window(store, key, (first, last))
+                has_only_live_keys || is_filtered || key_exists_in_window(store, key, (first, last))
             };
             matching.iter().copied().filter(has_row).collect()
         };
@@ -145,29 +146,28 @@ impl Session {
             Columns::Squeezed => plan_rows(keys, is_folded.then_some(&query.toggled), &pinned),
         };
 
-        let (columns, planned) =
-            if columns == Columns::Squeezed && (is_folded || !query.filter.is_empty()) {
-                let breaks = self.column_breaks(query);
-                let choose = |keys: &[&Bytes], oldest| {
-                    let planned = plan(keys);
-                    let coverage = Coverage::new(keys, &planned);
-                    (
-                        coverage.columns(store, (oldest, last), span, &breaks),
-                        planned,
-                    )
-                };
-                // The window decides which deleted keys have rows, and the rows decide which revisions
-                // have columns. The second choice can only shorten the window.
-                let (estimate, planned) = choose(&matching, oldest);
-                keys = keys_since(estimate[0]);
-                if keys.len() == matching.len() {
-                    (estimate, planned)
-                } else {
-                    choose(&keys, estimate[0])
-                }
-            } else {
-                ((first..=last).collect(), plan(&keys))
+        let (columns, planned) = if columns == Columns::Squeezed && (is_folded || is_filtered) {
+            let breaks = self.column_breaks(query);
+            let choose = |keys: &[&Bytes], oldest| {
+                let planned = plan(keys);
+                let coverage = Coverage::new(keys, &planned);
+                (
+                    coverage.columns(store, (oldest, last), span, &breaks),
+                    planned,
+                )
             };
+            // The window decides which deleted keys have rows, and the rows decide which revisions
+            // have columns. The second choice can only shorten the window.
+            let (estimate, planned) = choose(&matching, oldest);
+            keys = keys_since(estimate[0]);
+            if keys.len() == matching.len() {
+                (estimate, planned)
+            } else {
+                choose(&keys, estimate[0])
+            }
+        } else {
+            ((first..=last).collect(), plan(&keys))
+        };
 
         let window = (columns[0], last);
         let coverage = Coverage::new(&keys, &planned);

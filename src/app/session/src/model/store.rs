@@ -15,6 +15,8 @@ pub struct ModelQuery {
     pub member: usize,
     /// The key filter, in the syntax of `RevisionsQuery::filter`.
     pub filter: String,
+    /// Unless it is empty, all other keys are left out.
+    pub only_keys: Vec<Bytes>,
     /// The last revision of the window. `None` follows the newest.
     pub until: Option<u64>,
     /// The maximum number of columns.

@@ -24,11 +24,11 @@ pub const MARGIN: f64 = 20.0;
 /// The minimum distance between rows, in pixels. If the rows need more height than is available,
 /// the diagram scrolls.
 const MIN_ROW_PITCH: f64 = 24.0;
-/// The same for a diagram that sets its own height, and has been given less.
+/// The same for elastic rows.
 const MIN_SQUEEZED_PITCH: f64 = 21.0;
-/// In a diagram that sets its own height, rows get closer as they multiply, to share this height.
+/// Elastic rows get closer as they multiply, to share this height.
 const SHARED_ROWS_HEIGHT: f64 = 176.0;
-/// The distance between the rows of such a diagram while there are few.
+/// The distance between the rows while there are few.
 const ROOMY_PITCH: f64 = 34.0;
 /// The space above the first row and below the last, together.
 const ROWS_PADDING: f64 = 8.0;
@@ -66,6 +66,8 @@ pub struct LayoutOptions {
     pub row_size: RowSize,
     /// Whether compact rows spread out or squeeze together to fit the height that the frame gives them.
     pub has_elastic_rows: bool,
+    /// Whether the diagram is as high as its rows, whatever height is available.
+    pub sets_own_height: bool,
     /// The row whose values get the spare width.
     pub selected_row: Option<usize>,
     /// Whether all rows share the spare width, instead of keeping it for later revisions.
@@ -264,6 +266,21 @@ impl StoreLayout {
             (false, true) => 84.0,
             (false, false) => 128.0,
         };
+        if options.sets_own_height {
+            let (rows, lanes) = count_rows(view);
+            let pitch = if is_narrow {
+                MIN_PITCH_FOR_NAMES_ABOVE
+            } else {
+                ROOMY_PITCH
+            };
+            // An empty store has a placeholder of two rows' height.
+            let count = if rows + lanes > 0.0 {
+                rows + lanes
+            } else {
+                2.0
+            };
+            layout.size.h = count * pitch + ROWS_PADDING;
+        }
         layout.place_rows(view, max_pitch, options);
         layout.place_areas(view, strings);
         layout.place_columns(view, strings, options);

@@ -36,7 +36,7 @@ use yew::prelude::*;
 
 use crate::i18n::StoreStrings as _;
 use callouts::LessonPresentation;
-pub use comparison::ComparedStore;
+pub use comparison::{ComparedRole, ComparedStore, render_compared_run};
 use controls::{StateHandle, StoreControls};
 pub use diagram::StoreDiagram;
 use session::PaneData;
@@ -236,12 +236,14 @@ fn StoreContent(props: &StoreContentProps) -> Html {
     } else {
         (tools, None)
     };
-    let has_foot = !is_blank || view.activity.outcome.is_some();
+    let is_run = props.store.is_compared_run();
+    let has_foot = !is_run && (!is_blank || view.activity.outcome.is_some());
     let is_foot_empty =
         props.store.is_playground && hidden_rows == (0, 0) && diagram.caption().1.is_empty();
     html! {
         <section class="store" ref={section} aria-label={title} data-testid="store"
-            data-narrow={layout.is_narrow.to_string()} data-playground={props.store.is_playground.then_some("true")}>
+            data-narrow={layout.is_narrow.to_string()} data-playground={props.store.is_playground.then_some("true")}
+            data-run={is_run.then_some("true")}>
             { tools_above }
             <div class="store-header">
                 { controls.render_heading(title, strings, tools_in_heading) }
@@ -265,7 +267,7 @@ fn StoreContent(props: &StoreContentProps) -> Html {
                     }
                 </div>
                 if is_blank && view.activity.watches.is_empty() { { props.store.children.clone() } }
-                if has_own_inspector { { selection::render_own_inspector(pane, &diagram, &controls) } }
+                if has_own_inspector && !is_run { { selection::render_own_inspector(pane, &diagram, &controls) } }
             </div>
             if let Some(preview) = &preview {
                 { preview::render_caption(preview, pane.words) }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::{
-    StoreContentProps,
+    ComparedStore, StoreContentProps,
     layout::{self, LayoutOptions, RowSize, StoreLayout},
     state::{DiagramState, find_row},
 };
@@ -78,9 +78,19 @@ pub(super) fn use_model_and_layout(
         .iter()
         .flat_map(|step| &step.highlighted)
         .filter_map(highlighted_key);
-    let span = step.map_or(span, |_| span.min(REVISIONS_SHOWN));
+    let (compared, is_run) = (
+        step.and_then(|step| step.compared.as_ref()),
+        props.store.is_compared_run(),
+    );
+    let is_lesson = step.is_some() && !is_run;
+    let span = if is_lesson {
+        span.min(REVISIONS_SHOWN)
+    } else {
+        span
+    };
     let mut query = ModelQuery::new(props.member, span);
     query.filter.clone_from(&state.filter);
+    query.only_keys = compared.map_or_default(ComparedStore::only_keys);
     query.until = state.until;
     query.toggled.clone_from(&state.toggled_prefixes);
     query.pinned_keys = highlighted.chain(state.pinned.clone()).collect();
@@ -98,9 +108,10 @@ pub(super) fn use_model_and_layout(
         last.generation
     };
     let options = LayoutOptions {
-        names_changed_fields: step.is_none(),
+        names_changed_fields: !is_lesson,
         row_size: choose_row_size(&props.store),
         has_elastic_rows: props.store.is_playground,
+        sets_own_height: is_run,
         selected_row: None,
         // The reader of a post cannot select a row in a figure, or in the copy of a picture.
         widens_all_rows: browser::is_recording_figure()
@@ -133,8 +144,8 @@ pub(super) fn use_model_and_layout(
                             .read(session, props.store_stamp.0, &query)
                     }),
                 };
-                if let Some(compared) = step.and_then(|step| step.compared.as_ref()) {
-                    compared.simplify(&mut view);
+                if let Some(compared) = compared {
+                    compared.adapt(&mut view);
                 }
                 if omits_ended {
                     remove_ended(&mut view);
@@ -185,7 +196,7 @@ fn remove_ended(view: &mut StoreModel) {
 }
 
 fn choose_row_size(props: &super::StoreProps) -> RowSize {
-    if props.is_playground || props.is_practice {
+    if props.is_playground || props.is_practice || props.is_compared_run() {
         RowSize::Compact
     } else if props.presentation.is_some() && !browser::is_presenting() {
         RowSize::Medium

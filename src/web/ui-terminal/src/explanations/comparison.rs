@@ -6,11 +6,11 @@ use yew::prelude::*;
 
 use super::{
     differences::Differences,
-    keys::render_keys,
     panel::render_close_button,
     resolve::resolve,
     sequence::Sequence,
     slices::{Running, use_task},
+    stores::{RenderStore, Stores},
 };
 use crate::i18n::TerminalStrings as _;
 use explanation::explain_failure;
@@ -43,6 +43,7 @@ pub(super) struct Props {
     pub source: Source,
     pub body_id: &'static str,
     pub shows_protocol: bool,
+    pub render_store: Option<RenderStore>,
 }
 
 fn render_keep_button(
@@ -76,6 +77,7 @@ pub(super) fn ComparisonView(
         source,
         body_id,
         shows_protocol,
+        render_store,
     }: &Props,
 ) -> Html {
     let (host, words, strings, speech) = (
@@ -173,7 +175,7 @@ pub(super) fn ComparisonView(
                     <div class="comparison__result">
                         <h3>for effect in &comparison.effects { <span>{ render_prose(&effect.say(comparison.names.speech(speech))) }{ " " }</span> }</h3>
                         if let Some(failure) = failure.as_ref().as_ref().filter(|_| explained.is_none()) { <p>{ render_prose(&failure.say(speech)) }</p> }
-                        if let Some(table) = &comparison.keys { { render_keys(table, words) } }
+                        if let Some((replay, render_store)) = running.cloned().zip(render_store.clone()) { <Stores pane={pane.clone()} {replay} {render_store} /> }
                         <Differences {comparison} {words} on_explain={open.reform(ExplanationPath::of_entry)} />
                         <p class="sequence__note">{ strings.chance_note }</p>
                     </div>

@@ -7,13 +7,13 @@ mod arrows;
 mod comparison;
 mod crashes;
 mod differences;
-mod keys;
 mod lanes;
 mod panel;
 mod request;
 mod resolve;
 mod sequence;
 mod slices;
+mod stores;
 mod terms;
 mod timings;
 

@@ -10,6 +10,7 @@ use super::{
     resolve::{Resolved, resolve},
     sequence::{Sequence, shown_rows},
     slices::use_task,
+    stores::RenderStore,
     timings::render_timings,
 };
 use crate::{i18n::TerminalStrings as _, requests::Notations};
@@ -18,7 +19,10 @@ use session::model::EntryContent;
 use ui_base::{
     command::{ExplanationPath, UiCommand, WhatIf},
     components::{Button, Field, IconButton, Size, Variant},
-    drawing::{icon::Glyph, prose::render_prose},
+    drawing::{
+        icon::Glyph,
+        prose::{render_prose, strip_markup},
+    },
     i18n::Strings,
     platform::{announce::Announcement, browser, focus},
 };
@@ -36,14 +40,24 @@ pub(crate) fn why_button_id(entry: u64) -> String {
     format!("why-{entry}")
 }
 
+#[derive(PartialEq, Properties)]
+pub struct ExplanationPanelProps {
+    pub pane: PanelProps,
+    /// Draws the store of each run of a comparison. A screen without *What if…* needs none.
+    #[prop_or_default]
+    pub render_store: Option<RenderStore>,
+}
+
 /// Renders nothing while no explanation is open.
 #[component]
-pub fn ExplanationPanel(pane: &PanelProps) -> Html {
+pub fn ExplanationPanel(
+    ExplanationPanelProps { pane, render_store }: &ExplanationPanelProps,
+) -> Html {
     let (path, shows_protocol) = use_host_value(&pane.host, |host| {
         let ui = host.ui();
         (ui.explanation().cloned(), ui.shows_protocol())
     });
-    html! { if let Some(path) = path { <OpenPanel pane={pane.clone()} {path} {shows_protocol} /> } }
+    html! { if let Some(path) = path { <OpenPanel pane={pane.clone()} {path} {shows_protocol} render_store={render_store.clone()} /> } }
 }
 
 #[derive(PartialEq, Properties)]
@@ -51,6 +65,7 @@ struct Props {
     pane: PanelProps,
     path: ExplanationPath,
     shows_protocol: bool,
+    render_store: Option<RenderStore>,
 }
 
 /// Moves the focus into the panel, and back to the entry's button unless the user has put it elsewhere.
@@ -146,6 +161,7 @@ fn OpenPanel(
         pane,
         path,
         shows_protocol,
+        render_store,
     }: &Props,
 ) -> Html {
     let (host, words, strings) = (&pane.host, pane.words, pane.words.explanations());
@@ -193,7 +209,7 @@ fn OpenPanel(
         _ => None,
     };
     if let Some(source) = source {
-        return html! { <ComparisonView pane={pane.clone()} path={path.clone()} {source} body_id={BODY_ID} shows_protocol={*shows_protocol} /> };
+        return html! { <ComparisonView pane={pane.clone()} path={path.clone()} {source} body_id={BODY_ID} shows_protocol={*shows_protocol} render_store={render_store.clone()} /> };
     }
     let open = |next: fn(ExplanationPath, usize) -> ExplanationPath| {
         let (host, path) = (host.clone(), path.clone());
@@ -219,7 +235,7 @@ fn OpenPanel(
         <section class="panel why" aria-label={strings.region} data-testid="why">
             <div class="panel__head">
                 if !path.causes.is_empty() { { button(UiCommand::Explain(path.clone().with_what_if(None).parent()), Some(Glyph::Left), Variant::Normal, strings.back) } }
-                <h2>if path.causes.is_empty() { { render_title(host, path.entry, words) } } else { <span class="unseen">{ strings.region }</span> }</h2>
+                if path.causes.is_empty() { { render_title(host, path.entry, words) } } else { <h2><span class="unseen">{ strings.region }</span></h2> }
                 if let Some(found) = found.filter(|found| found.subjects.len() > 1 && path.causes.is_empty()) {
                     { render_request_choice(host, path.entry, found, words) }
                 }
@@ -258,14 +274,26 @@ fn render_protocol_switch(host: &Host, words: &Strings) -> Html {
     }
 }
 
-fn render_title(host: &Host, entry: u64, words: &Strings) -> Option<Html> {
-    let entry = host.read(|session| session.console_entry_with_id(entry))?;
-    Some(match &entry.content {
-        EntryContent::Output(output) => {
-            html! { <code>{ output.command.text.lines().next() }</code> }
+/// A long title ends in an ellipsis, so its tooltip has all of it.
+fn render_title(host: &Host, entry: u64, words: &Strings) -> Html {
+    let entry = host.read(|session| session.console_entry_with_id(entry));
+    let (text, is_command) = match entry.as_ref().map(|entry| &entry.content) {
+        Some(EntryContent::Output(output)) => {
+            let line = output.command.text.lines().next();
+            (line.map(str::to_owned), true)
         }
-        other => render_prose(&words.language.sentence_of(other)?),
-    })
+        other => (
+            other.and_then(|other| words.language.sentence_of(other)),
+            false,
+        ),
+    };
+    let text = text.unwrap_or_default();
+    let title = if is_command {
+        text.clone()
+    } else {
+        strip_markup(&text)
+    };
+    html! { <h2 {title}>if is_command { <code>{ text }</code> } else { { render_prose(&text) } }</h2> }
 }
 
 fn render_request_choice(host: &Host, entry: u64, found: &Resolved, words: &Strings) -> Html {

@@ -31,12 +31,16 @@ ui_base::texts! {
         "Random delays differ after the change, so times and the member that answers can also differ by chance.",
         "改动之后的随机延迟不同，所以时间和应答的成员也可能偶然不同。";
 
-    keys: &'static str = "Keys that differ", "有差别的 key";
-    before: &'static str = "before", "之前";
-    deleted: &'static str = "deleted", "已删除";
-    absent: &'static str = "does not exist", "不存在";
-    lease: fn(&str) -> String = |letter| format!("lease {letter}"), |letter| format!("租约 {letter}");
-    more_keys: fn(usize) -> String = |count| format!("Other keys that differ: {count}"), |count| format!("另有 {count} 个 key 有差别");
+    /// Takes the number of differing keys that are drawn, and of all that differ.
+    shown_keys: fn(usize, usize) -> String =
+        |shown, all| match shown < all {
+            true => format!("Showing {shown} of the {all} keys that differ."),
+            false => "Showing only the keys that differ.".to_owned(),
+        },
+        |shown, all| match shown < all {
+            true => format!("有 {all} 个 key 存在差别，这里显示其中 {shown} 个。"),
+            false => "只显示有差别的 key。".to_owned(),
+        };
 
     crashes: &'static str = "What if the leader crashes?", "假如 Leader 崩溃？";
     crash_column: fn(&str) -> String = |leader| format!("If {leader} crashes here"), |leader| format!("如果 {leader} 此时崩溃");

@@ -251,7 +251,7 @@ pub(super) fn Pictures(props: &Props) -> Html {
                 data-commands={commands.to_string()} data-large-terminal={terminal_size} data-output={is_about_output.to_string()}>
                 <div key={props.visit} class="picture-cards">{ for pictures.iter().map(card) }</div>
                 <div key="tabs" class="picture-tabs"><Segmented label={strings.pictures().tabs} options={titles} {selected} {onselect} /></div>
-                if offers_why { <ExplanationPanel key="why" ..props.pane.clone() /> }
+                if offers_why { <ExplanationPanel key="why" pane={props.pane.clone()} /> }
             </div>
             <Console key={props.visit} pane={props.pane.clone()} {usage} {offers_why} clients={clients.unwrap_or_default()} />
         </ContextProvider<Spotlight>>

@@ -6,7 +6,7 @@ use super::{level::LevelScreen, state::PuzzleAction};
 use crate::i18n::FeatureStrings as _;
 use ui_base::command::UiCommand;
 use ui_host::PanelProps;
-use ui_store::store::{ComparedStore, Store, callouts::LessonPresentation};
+use ui_store::store::{ComparedRole, ComparedStore, Store, callouts::LessonPresentation};
 use ui_terminal::terminal::{Console, Usage};
 
 /// Each command and its arguments. A level lists those that it, or an earlier level, needs.
@@ -37,7 +37,11 @@ impl LevelScreen<'_> {
             let presentation = LessonPresentation {
                 compared: Some(ComparedStore {
                     title,
-                    is_goal,
+                    role: if is_goal {
+                        ComparedRole::Goal
+                    } else {
+                        ComparedRole::Attempt
+                    },
                     keys: keys.clone(),
                     difference,
                 }),

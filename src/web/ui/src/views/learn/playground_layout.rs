@@ -132,7 +132,7 @@ pub(super) fn Playground(Props { pane, notices }: &Props) -> Html {
         (Place::TimeBar, html! { <TimeBar pane={pane.clone()} /> }),
         (
             Place::Explanation,
-            html! { <ExplanationPanel ..pane.clone() /> },
+            html! { <ExplanationPanel pane={pane.clone()} render_store={Callback::from(ui_store::store::render_compared_run)} /> },
         ),
     ];
     let frame = use_frame(pane, &frame, panels);
