@@ -1,5 +1,6 @@
 // `window.etcdscopeReady` and iframe messages report their failures.
 
+import { allowError } from "./page-errors.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
 test("async API: the promise waits for the URL's commands", async ({ page }) => {
@@ -59,6 +60,8 @@ test("async API: an iframe message gets an error for a failed seek, whatever its
 });
 
 test("async API: an iframe names a failed clock command, and its height shrinks again", async ({ page }) => {
+  // The iframe pushes the app out of the window.
+  allowError(/^illegible/);
   await page.goto("?mode=workbench");
   const [report, grown, shrunk] = await page.evaluate(async () => {
     await window.etcdscopeReady;

@@ -15,9 +15,14 @@
  */
 function inspect(rootSelector) {
   const SCROLLS_SIDEWAYS = "pre, code, [role=log], .code-line, .composer__choices";
-  const PAGE = "html, body, main";
+  const PAGE = "html, body, main, .viewer-body";
   const OPEN_ANSWER = ".question:not(:has([data-right])) label";
   const TOLERANCE = 1.5;
+  const SCROLLING = ["auto", "scroll"];
+  // The window scrolls unless the page forbids it.
+  const windowScrolls = [document.documentElement, document.body].every(
+    (element) => !["hidden", "clip"].includes(getComputedStyle(element).overflowY),
+  );
   /** @type {Set<string>} */
   const problems = new Set();
   /** @type {(a: Box, b: Box) => Box} */
@@ -31,6 +36,9 @@ function inspect(rootSelector) {
   const hasArea = (box) => box.right - box.left > TOLERANCE && box.bottom - box.top > TOLERANCE;
   /** @type {(element: Element) => boolean} */
   const isPainted = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true });
+  /** @type {(element: Element) => Element | null} Only the window clips what is in the top layer. */
+  const clippingParent = (element) =>
+    element.matches(":popover-open, :modal") ? document.documentElement : element.parentElement;
 
   /**
    * Returns the part of a line that its ancestors leave visible, and reports the line if it is clipped.
@@ -40,8 +48,10 @@ function inspect(rootSelector) {
    */
   function visiblePart({ element, name, box }) {
     let [visible, isClipped] = [box, false];
-    for (let /** @type {Element | null} */ parent = element; parent; parent = parent.parentElement) {
-      const { overflowX, overflowY, display, clipPath, maskImage, textOverflow } = getComputedStyle(parent);
+    let isFixed = false;
+    for (let /** @type {Element | null} */ parent = element; parent; parent = clippingParent(parent)) {
+      const { overflowX, overflowY, display, clipPath, maskImage, textOverflow, position } = getComputedStyle(parent);
+      isFixed ||= position === "fixed";
       if (clipPath === "inset(50%)") return new DOMRect();
       const isWindow = parent === document.documentElement;
       if (!isWindow && (overflowX === "visible" || display === "contents")) continue;
@@ -57,7 +67,8 @@ function inspect(rootSelector) {
       if (!hasArea(area)) return part;
       const lostWidth = visible.right - visible.left - (part.right - part.left);
       const lostHeight = visible.bottom - visible.top - (part.bottom - part.top);
-      const [scrollsX, scrollsY] = [overflowX, overflowY].map((overflow) => ["auto", "scroll"].includes(overflow));
+      const scrollsX = SCROLLING.includes(overflowX);
+      const scrollsY = isWindow ? windowScrolls && !isFixed : SCROLLING.includes(overflowY);
       if (scrollsY && !parent.matches(PAGE) && lostHeight > TOLERANCE) {
         if (element.closest(OPEN_ANSWER)) problems.add(`the answer ${name} is hidden in a scrolling box`);
         else if (hasArea(part) && maskImage === "none" && CSS.supports("animation-timeline: scroll()"))
@@ -76,10 +87,27 @@ function inspect(rootSelector) {
     return visible;
   }
 
+  /**
+   * Returns the ancestor that hides the rest of the page, as the console does above an on-screen keyboard.
+   *
+   * @param {Element | null} element
+   * @returns {Element | null}
+   */
+  function fullScreenLayer(element) {
+    if (!element) return null;
+    const { position, backgroundColor } = getComputedStyle(element);
+    const { width, height } = element.getBoundingClientRect();
+    const isFull = width + TOLERANCE >= innerWidth && height + TOLERANCE >= (visualViewport?.height ?? innerHeight);
+    const isOpaque = !/rgba|\//.test(backgroundColor);
+    return position === "fixed" && isFull && isOpaque ? element : fullScreenLayer(element.parentElement);
+  }
+
   /** @type {TextLine[]} */
   const lines = [];
-  const root = document.querySelector(rootSelector);
-  if (!root) return [`${rootSelector} is missing`];
+  const chosen = document.querySelector(rootSelector);
+  if (!chosen) return [`${rootSelector} is missing`];
+  const layer = fullScreenLayer(document.elementFromPoint(innerWidth / 2, 1));
+  const root = layer && chosen.contains(layer) ? layer : chosen;
   const [walker, range] = [document.createTreeWalker(root, NodeFilter.SHOW_TEXT), document.createRange()];
   while (walker.nextNode()) {
     const { parentElement: element, textContent } = walker.currentNode;
@@ -106,6 +134,13 @@ function inspect(rootSelector) {
     const { position, top, bottom } = getComputedStyle(element);
     return (position === "sticky" && (top !== "auto" || bottom !== "auto")) || isSticky(element.parentElement);
   };
+  /** @type {(circle: DOMRect, box: Box) => boolean} The corners of a circle's box cover nothing. */
+  const reachesInto = ({ x, y, width }, box) => {
+    const radius = width / 2;
+    const gap = (/** @type {number} */ center, /** @type {number} */ from, /** @type {number} */ to) =>
+      Math.max(from - center, center - to, 0);
+    return Math.hypot(gap(x + radius, box.left, box.right), gap(y + radius, box.top, box.bottom)) < radius - TOLERANCE;
+  };
   const shapes = [...root.querySelectorAll("svg :is(rect, circle)")]
     .filter((shape) => isPainted(shape) && !/none|rgba|\//.test(getComputedStyle(shape).fill))
     .map((shape) => ({ shape, area: shape.getBoundingClientRect() }));
@@ -122,6 +157,7 @@ function inspect(rootSelector) {
     }
     for (const { shape, area } of shapes) {
       if (!hasArea(intersect(box, area)) || shape.closest("svg") !== element.closest("svg")) continue;
+      if (shape instanceof SVGCircleElement && !reachesInto(area, box)) continue;
       if (element.compareDocumentPosition(shape) === Node.DOCUMENT_POSITION_FOLLOWING) {
         problems.add(`${name} is covered by .${shape.closest("[class]:not([class=''])")?.classList[0]}`);
       }

@@ -2,6 +2,7 @@
 
 import { illegibleText } from "./legibility.mjs";
 import { Student } from "./lessons.mjs";
+import { allowError } from "./page-errors.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
 for (const [lesson, lang] of [
@@ -43,6 +44,7 @@ for (const [lesson, step, wrongAnswer] of [
 }
 
 test("legibility: the check finds a half line, and an answer that a scrolling box hides", async ({ page }) => {
+  allowError(/^illegible/);
   const box = (height, content) => `<div class="box" style="height: ${height}px; overflow: auto">${content}</div>`;
   await page.setContent(
     `<body style="font: 16px/20px sans-serif">${box(30, "whole<br>cut<br>below")}` +
