@@ -101,3 +101,20 @@ fn failed_pre_votes_are_shown_only_with_their_explanation() {
     )));
     assert!(console().contains("pre-vote"), "{}", console());
 }
+
+#[test]
+fn a_canceled_watch_prints_its_error_under_its_own_name() {
+    let user = User::in_playground();
+    for line in ["etcdctl watch a", "sim kill infra1; sim kill infra2"] {
+        enter(&user, line);
+    }
+    user.wait_until(|| user.read(Session::console_text).contains("canceled"));
+    let entries = user.screen().all(".entry");
+    let error = entries
+        .iter()
+        .find(|entry| entry.text().contains("canceled"));
+    let label = error
+        .expect("the error has an entry")
+        .first(".entry__label");
+    label.assert_contains("Watching a");
+}

@@ -283,6 +283,13 @@ impl Session {
             .failed_comparisons
             .as_ref()
             .filter(|(at, _)| *at <= here);
+        // A canceled watch is no longer a client when it prints its error. Without the watch's name, the
+        // error would seem to be that of the command above it.
+        let canceled_watch = || {
+            let has_failed =
+                output.end.is_some_and(|(_, end)| end.exit != Some(0)) && !output.chunks.is_empty();
+            super::ended_jobs::silent_watch(output).filter(|_| has_failed && output.typed.is_none())
+        };
         CommandOutput {
             run: record.run,
             shell: record.shell.clone(),
@@ -298,7 +305,8 @@ impl Session {
                 .source
                 .client
                 .as_deref()
-                .map(|client| self.labeled_kind(client)),
+                .map(|client| self.labeled_kind(client))
+                .or_else(canceled_watch),
             rows: rows(&output.chunks, 0..count),
             renewals: 0,
             last_printed_at: count

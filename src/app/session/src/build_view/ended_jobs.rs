@@ -31,7 +31,7 @@ fn was_interrupted(output: &Output) -> bool {
 }
 
 /// A watch that has received no event has printed nothing while it was a client.
-fn silent_watch(output: &Output) -> Option<JobKind> {
+pub(super) fn silent_watch(output: &Output) -> Option<JobKind> {
     let parsed = &output.source.command.parsed;
     let watch = parsed.main().filter(|_| parsed.verb() == Some("watch"))?;
     let key = parsed.text().get(watch.operands.first()?.clone())?;
