@@ -63,3 +63,11 @@ fn two_keep_alives_have_different_labels() {
     let letters = Vec::from_iter(renewals.filter_map(|label| label.chars().last()));
     assert_eq!(letters, ['A', 'B'], "{labels:?}");
 }
+
+#[test]
+fn the_store_says_why_it_is_behind_when_every_member_is_down() {
+    let user = User::in_playground();
+    user.enter("etcdctl put a 1; sim kill infra1; sim kill infra2; sim kill infra3");
+    let caption = user.screen().by_test_id("store-sentence");
+    caption.assert_contains("database file. Later writes are in its log");
+}

@@ -96,6 +96,17 @@ impl Session {
         model.leases_restarted_by =
             self.leader_elected_after(latest.as_ref().map(|(index, _)| *index));
         model.latest = latest.map(|(_, event)| event);
+        model.awaits_replay_on = self.awaits_replay(node).then(|| node.member().name.clone());
+    }
+
+    /// etcd writes its database file in batches, so the file of a killed member can lack the newest writes.
+    fn awaits_replay(&self, node: &Node) -> bool {
+        let (log, next) = (MemberLog::new(node), node.state().store.revision() + 1);
+        node.server().is_none()
+            && log.last_index() > log.applied_index()
+            && self
+                .time_of_revision(next)
+                .is_some_and(|time| time <= self.now())
     }
 
     /// Builds the rows and the columns.

@@ -57,6 +57,8 @@ pub struct StoreModel {
     pub latest: Option<StoreEvent>,
     /// The leader's name, if its election has just restarted the leases' countdowns.
     pub leases_restarted_by: Option<String>,
+    /// The member's name, if it is down and its database file lacks writes that it will replay from its log.
+    pub awaits_replay_on: Option<String>,
     pub activity: StoreActivity,
 }
 

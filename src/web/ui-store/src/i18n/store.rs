@@ -117,6 +117,11 @@ ui_base::texts! {
 
     back_to_now: &'static str = "Back to now", "回到现在";
 
+    /// Takes the member whose database file is drawn.
+    awaits_replay: fn(&str) -> String =
+        |member| format!("No member is running. This is {member}’s database file. Later writes are in its log, and return after a restart."),
+        |member| format!("没有成员在运行。这里是 {member} 的数据库文件。之后的写入在它的日志里，重启后就会恢复。");
+
     renewal_stalled: fn(&str) -> String =
         |letter| format!("Lease {letter} is no longer being renewed. Select it to see why."),
         |letter| format!("租约 {letter} 已无法续约。选中它查看原因。");

@@ -285,8 +285,10 @@ impl StoreDiagram<'_> {
     pub fn caption(&self) -> (&'static str, String) {
         let latest = self.view.latest.as_ref().filter(|_| !self.has_console);
         let latest = latest.map(|latest| &latest.action);
-        let activity = self
-            .describe_stalled_renewal()
+        let member = self.view.awaits_replay_on.as_deref();
+        let activity = member
+            .map(|member| ("warning", (self.strings.awaits_replay)(member)))
+            .or_else(|| self.describe_stalled_renewal())
             .or_else(|| self.describe_stuck_watch())
             .or_else(|| self.describe_activity());
         let other_time = match self.future {

@@ -181,7 +181,7 @@ fn StoreContent(props: &StoreContentProps) -> Html {
         .filter(|preview| preview::adds_to_store(preview));
     let (view, layout) =
         model::use_model_and_layout(props, &state, selected.as_ref(), size, addition);
-    let is_blank = view.revision <= 1 && view.leases.is_empty();
+    let is_blank = view.revision <= 1 && view.leases.is_empty() && view.awaits_replay_on.is_none();
     let can_look_ahead = is_free_play && view.lease_count > 0 && layout.scale.is_some();
     let future = future::use_future(&pane.host, &handle, state.ahead, can_look_ahead);
     let diagram = StoreDiagram {
