@@ -48,6 +48,23 @@ test("diagram: a watch that has ended keeps its row until it is started again or
   await user.leave();
 });
 
+test("diagram: after Stop, the next client's row waits for the pointer to leave", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&mode=playground", viewport: LAPTOP });
+  for (const key of ["a", "b"]) {
+    await user.prompt().fill(`watch ${key}`);
+    await user.page.keyboard.press("Enter");
+    await user.button(`Stop Watching ${key}`).waitFor();
+  }
+  const top = async (key) => (await user.button(`Stop Watching ${key}`).boundingBox()).y;
+  const [first, second] = [await top("a"), await top("b")];
+  await user.button("Stop Watching a").click();
+  await expect(user.button("Stop Watching a")).toBeHidden();
+  expect(await top("b")).toBe(second);
+  await user.prompt().hover();
+  await expect.poll(() => top("b")).toBe(first);
+  await user.leave();
+});
+
 test("diagram: every fault can be reached without Messages", async ({ browser, appUrl }) => {
   const user = await Learner.open(browser, appUrl, { query: "&mode=playground", reducedMotion: "reduce" });
   const item = (name) => user.page.getByRole("menuitem", { name });

@@ -113,8 +113,10 @@ impl ClusterRenderer<'_> {
                     .scroll_top(),
             ) / scale
         });
+        let gaps = self.gaps.setter();
+        let onmouseleave = move |_| gaps.set(Vec::new());
         html! {
-            <div class="client-list" ref={node} data-lines={if self.list.has_two_lines { "2" } else { "1" }}>
+            <div class="client-list" ref={node} {onmouseleave} data-lines={if self.list.has_two_lines { "2" } else { "1" }}>
                 <ul aria-label={self.words.clients} tabindex={(hidden > 0).then_some("0")} {onscroll}>
                     { for self.clients.iter().map(|client| self.render_row(client)) }
                 </ul>
@@ -155,6 +157,9 @@ impl ClusterRenderer<'_> {
         let key = match &client.source {
             Source::Shell(shell) => format!("shell {shell}"),
             Source::External(index) => format!("external {index}"),
+            Source::Gap(run) => {
+                return html! { <li key={run.to_string()} class="client-list__gap" aria-hidden="true" /> };
+            }
             Source::Job(Job { run, .. }) | Source::Ended(EndedJob { run, .. }) => run.to_string(),
         };
         let test_id = self
@@ -196,7 +201,7 @@ impl ClusterRenderer<'_> {
                     self.offers_shells() && self.clients.iter().any(|other| other.source == source);
                 (!has_row).then_some(&job.shell)
             }
-            Source::Job(_) | Source::Ended(_) | Source::External(_) => None,
+            Source::Job(_) | Source::Ended(_) | Source::Gap(_) | Source::External(_) => None,
         }
     }
 
@@ -218,8 +223,12 @@ impl ClusterRenderer<'_> {
     fn render_actions(&self, client: &Client) -> Vec<Html> {
         let words = self.words;
         let button = |act: &'static str, [text, verb]: [&str; 2], perform: Box<dyn Fn(&Host)>| {
-            let host = self.pane.host.clone();
-            let onclick = move |_| {
+            let (host, gaps, run) = (self.pane.host.clone(), self.gaps.clone(), client.run());
+            let onclick = move |event: MouseEvent| {
+                // The keyboard's clicks have no count.
+                if event.detail() > 0 {
+                    gaps.set(gaps.iter().copied().chain(run).collect());
+                }
                 perform(&host);
                 // The button is about to go.
                 focus::focus_prompt();
@@ -265,7 +274,7 @@ impl ClusterRenderer<'_> {
                     button("dismiss-job", ["×", words.dismiss], Box::new(dismiss)),
                 ]
             }
-            Source::Shell(_) | Source::External(_) => Vec::new(),
+            Source::Shell(_) | Source::Gap(_) | Source::External(_) => Vec::new(),
         }
     }
 }

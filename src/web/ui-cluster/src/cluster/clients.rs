@@ -37,6 +37,8 @@ pub(super) enum Source {
     Shell(String),
     Job(Job),
     Ended(EndedJob),
+    /// The empty row that a job has left under the pointer, by the job's run ID.
+    Gap(u64),
     /// A real program that is connected through the server, by its index.
     External(usize),
 }
@@ -53,13 +55,15 @@ impl Client {
     pub(super) fn job_kind(&self) -> Option<&JobKind> {
         match &self.source {
             Source::Job(Job { kind, .. }) | Source::Ended(EndedJob { kind, .. }) => Some(kind),
-            Source::Shell(_) | Source::External(_) => None,
+            Source::Shell(_) | Source::Gap(_) | Source::External(_) => None,
         }
     }
 
     pub(super) fn run(&self) -> Option<u64> {
         match self.source {
-            Source::Job(Job { run, .. }) | Source::Ended(EndedJob { run, .. }) => Some(run),
+            Source::Job(Job { run, .. })
+            | Source::Ended(EndedJob { run, .. })
+            | Source::Gap(run) => Some(run),
             Source::Shell(_) | Source::External(_) => None,
         }
     }
@@ -134,6 +138,7 @@ pub(super) fn choose_clients(
     pane: &PanelProps,
     staging: Option<&LessonOptions>,
     ended: &[EndedJob],
+    gaps: &[u64],
 ) -> Vec<Client> {
     let (host, words) = (&pane.host, pane.words);
     let (actors, jobs) = (host.read(Session::client_actors), named_jobs(host, words));
@@ -174,6 +179,16 @@ pub(super) fn choose_clients(
         Client::new(Source::Ended(job.clone()), name, None, ClientState::Ended)
     });
     let mut jobs: Vec<Client> = running.chain(ended).collect();
+    for run in gaps {
+        if jobs.iter().all(|job| job.run() != Some(*run)) {
+            jobs.push(Client::new(
+                Source::Gap(*run),
+                String::new(),
+                None,
+                ClientState::Idle,
+            ));
+        }
+    }
     jobs.arrange_by_key(Client::run);
     clients.extend(jobs);
 

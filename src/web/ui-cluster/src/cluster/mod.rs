@@ -98,6 +98,9 @@ struct ClusterRenderer<'a> {
     staging: Option<&'a LessonOptions>,
     cluster: &'a Cluster,
     clients: Vec<clients::Client>,
+    /// The jobs whose rows keep their room until the pointer leaves the list, so that no other job's button
+    /// moves under it.
+    gaps: UseStateHandle<Vec<u64>>,
     list: ClientList,
     shows_protocol: bool,
     is_log_shown: bool,
@@ -155,7 +158,8 @@ pub fn ClusterPicture(props: &Props) -> Html {
     let (open, on_act) = use_overlay(&pane.host, is_playground);
     let cluster = pane.host.cluster();
     let ended = client_rows::use_ended_jobs(&pane.host, is_playground);
-    let clients = clients::choose_clients(pane, props.staging.as_ref(), &ended);
+    let gaps = use_state_eq(Vec::new);
+    let clients = clients::choose_clients(pane, props.staging.as_ref(), &ended, &gaps);
     let is_touch = *use_memo((), |()| browser::matches_media("(pointer: coarse)"));
     let scrolled = use_state_eq(|| 0.0);
     let list = ClientList::new(measured, is_playground, is_touch, clients.len())
@@ -171,6 +175,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
         staging: props.staging.as_ref(),
         cluster: &cluster,
         clients,
+        gaps,
         list,
         shows_protocol,
         is_log_shown: props.is_log_shown,
