@@ -118,6 +118,17 @@ test("screens: a search is still there after a look at an error that it found", 
   await user.leave();
 });
 
+test("screens: My work stays under the Playground tab that it was opened from", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&mode=playground" });
+  await user.enter("put a 1", "OK");
+  await user.chooseFromMenu("My work");
+  await user.byTestId("my-work").waitFor();
+  await expect(user.tab("Playground")).toHaveAttribute("aria-current", "page");
+  await user.page.goto(`${appUrl}?lang=en`);
+  await user.printed("OK");
+  await user.leave();
+});
+
 test("screens: the presentation's menu survives a reload", async ({ browser, appUrl }) => {
   const user = await Learner.open(browser, appUrl);
   await user.chooseFromMenu("Present");

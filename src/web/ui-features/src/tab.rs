@@ -99,8 +99,13 @@ impl Tab {
             Self::Playground => host.playground_mode(),
             _ => Mode::Learn,
         });
-        host.set_panel_state(TAB_STATE_KEY, self.as_str().to_owned());
+        self.remember(host);
         host.set_page(None);
+    }
+
+    /// Makes this the tab in which the active session opens.
+    pub(crate) fn remember(self, host: &Host) {
+        host.set_panel_state(TAB_STATE_KEY, self.as_str().to_owned());
     }
 }
 

@@ -38,10 +38,11 @@ pub fn current_tab(host: &Host) -> Tab {
     }
 }
 
-/// Returns the tab that the header highlights. A challenge stays under the tab that it was opened in.
+/// Returns the tab that the header highlights. A challenge and *My work* stay under the tab that they were opened in.
 pub fn highlighted_tab(host: &Host) -> Tab {
     match current(host) {
         Screen::Challenge(_) if challenge::is_from_puzzles(host) => Tab::Puzzles,
+        Screen::MyWork if Tab::of_session(host) == Tab::Playground => Tab::Playground,
         _ => current_tab(host),
     }
 }

@@ -142,12 +142,17 @@ pub(super) fn spawn_opening(
 }
 
 fn show(host: &Host, page: Option<Screen>, takes_focus: bool) {
+    let stays_in_playground =
+        page == Some(Screen::MyWork) && super::highlighted_tab(host) == Tab::Playground;
     match page {
         Some(Screen::Puzzle(_)) => Tab::Puzzles,
         None if host.read(tab::custom_tour_style_lesson).is_some() => Tab::Tour,
         _ => Tab::Lessons,
     }
     .select(host);
+    if stays_in_playground {
+        Tab::Playground.remember(host);
+    }
     SHOULD_FOCUS_HEADING.set(takes_focus);
     // Without a lesson, the catalog is the session's own screen. It then gives way to a lesson from a link.
     host.set_page(page.filter(|page| *page != Screen::Catalog || activity_screen(host).is_some()));

@@ -157,8 +157,12 @@ pub(super) fn MyWorkScreen(context: &Context) -> Html {
         is_catalog: true,
         ..Frame::default()
     };
+    let top = match super::highlighted_tab(host) {
+        crate::tab::Tab::Playground => Html::default(),
+        _ => context.render_link_to_teaching(),
+    };
     frame.render(context, html! {
-        <Page test_id="my-work" top={context.render_link_to_teaching()} heading={strings.title} text={strings.about} {guide} {foot}>
+        <Page test_id="my-work" {top} heading={strings.title} text={strings.about} {guide} {foot}>
             <div class="stack">
                 { view.render_sessions() }
                 { for WorkKind::ALL.map(|kind| view.render_items(kind)) }
