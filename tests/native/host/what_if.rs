@@ -107,3 +107,15 @@ fn a_lesson_offers_no_what_if() {
         );
     }
 }
+
+#[test]
+fn a_comparison_draws_both_stores_with_the_keys_that_differ() {
+    let user = User::in_playground();
+    let put = run(&user, "put a 1");
+    user.enter("for i in $(seq 40); do etcdctl put k$i x; done");
+    ask(&user, &put, WhatIf::Replaced(Some("put a 2".to_owned())));
+    let panel = user.screen().by_test_id("comparison");
+    assert_eq!(panel.texts(".store-key"), ["a", "a"]);
+    assert_eq!(panel.texts(".store-text"), ["1", "2"]);
+    panel.assert_contains("Showing only the keys that differ.");
+}
