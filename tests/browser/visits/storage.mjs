@@ -9,7 +9,7 @@ const WORDS = {
   en: {
     storage: "Storage",
     noMemory: /^This member is down\. It rebuilds the in-memory index/,
-    value: "Value of r3",
+    value: "Value of rev 3",
     forwarded: "infra2 forwarded the request to infra1",
     renewed: "The leader infra1 restarted the lease’s countdown at 60 s",
     awaits: "infra2 accepted the watch",
@@ -17,7 +17,7 @@ const WORDS = {
   zh: {
     storage: "磁盘",
     noMemory: /^该成员已宕机。启动时会根据 key bucket 重建内存索引/,
-    value: "r3 的值",
+    value: "rev 3 的值",
     forwarded: "infra2 把请求转发给它认定的 Leader infra1",
     renewed: "Leader infra1 把租约的倒计时重置为 60 秒",
     awaits: "infra2 接受了对",
@@ -49,13 +49,13 @@ const disk = (lang, options = {}) => async (browser, base) => {
   await visitor.exec("put job/1 wash");
   await visitor.exec("put job/1 paint");
   // The row's bytes are in the file once its batch is written.
-  const row = storage.getByRole("button", { name: "r3 job/1" });
+  const row = storage.getByRole("button", { name: "rev 3 job/1" });
   await row.focus();
   await page.keyboard.press("Enter");
   const value = visitor.byTestId("bucket-value");
   await value.getByText(words.value).waitFor();
   assert.match(await value.locator('[data-field="value"]').innerText(), /70 61 69 6e 74[^]*"paint"/);
-  assert.equal(await storage.locator(".tree-index").getByRole("button", { name: "r3" }).getAttribute("aria-pressed"), "true");
+  assert.equal(await storage.locator(".tree-index").getByRole("button", { name: "rev 3" }).getAttribute("aria-pressed"), "true");
   await visitor.exec("sim kill infra2");
   await storage.getByRole("combobox").selectOption("infra2");
   await storage.getByText(words.noMemory).waitFor();

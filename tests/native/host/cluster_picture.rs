@@ -177,7 +177,7 @@ fn footer_names_a_lost_quorum_and_keeps_its_buttons() {
     user.enter("sim kill infra1; sim kill infra2");
     assert_eq!(
         user.text_of("cluster-summary"),
-        "No quorum: writes need 2 of 3 servers"
+        "No quorum: requests need 2 of 3 members"
     );
     assert_eq!(
         picture(&user).texts("button"),

@@ -153,9 +153,9 @@ sentences! { Wait:
         "{acks} confirmed, {needed} needed, waiting for {missing}",
         "已确认 {acks} 台，至少需 {needed} 台，等待 {missing}";
     Self::OwnTerm { term, own, .. } => [term, own]
-        "stored on a majority. This entry is from term t{term}, so the leader must first commit \
-         one from term t{own}",
-        "已存到多数成员，但属于任期 t{term}：Leader 必须先提交一个当前任期 t{own} 的条目";
+        "stored on a majority. This entry is from term {term}, so the leader must first commit \
+         one from term {own}",
+        "已存到多数成员，但属于任期 {term}：Leader 必须先提交一个当前任期 {own} 的条目";
 }
 
 sentences! { Waiting:
@@ -188,8 +188,8 @@ sentences! { Waiting:
         "The read is waiting for a ReadIndex response from {leader}.",
         "读请求正在等待 {leader} 的 ReadIndex 响应。";
     Self::OwnTerm { leader, term } => [leader, term]
-        "The read is waiting for {leader} to commit an entry in its current term t{term}.",
-        "读请求正在等待 {leader} 提交一个当前任期 t{term} 的条目。";
+        "The read is waiting for {leader} to commit an entry in its current term {term}.",
+        "读请求正在等待 {leader} 提交一个当前任期 {term} 的条目。";
     Self::Leadership { leader, acks, needed } => [leader, acks, needed]
         "The read is waiting for {leader} to confirm that it is still the leader: {acks} of \
          {needed} acks.",

@@ -112,13 +112,13 @@ ui_base::texts! {
     no_leader: &'static str = "No leader: writes must wait", "没有 Leader：写入只能等待";
     /// Takes the quorum size and the number of voters.
     no_quorum: fn(usize, usize) -> String =
-        |needed, all| format!("No quorum: writes need {needed} of {all} servers"),
-        |needed, all| format!("没有多数派：写入需要 {all} 台中的 {needed} 台");
+        |needed, all| format!("No quorum: requests need {needed} of {all} members"),
+        |needed, all| format!("没有多数派：读写需要 {all} 个成员中的 {needed} 个");
     kill_leader: &'static str = "Kill the leader", "杀掉 Leader";
     repair: &'static str = "Repair everything", "全部修复";
     needs_leader: &'static str =
-        "There is no leader right now. Electing one takes a majority of the servers.",
-        "现在没有 Leader。多数服务器连通时，才能选出新的 Leader。";
+        "There is no leader right now. Electing one takes a majority of the members.",
+        "现在没有 Leader。多数成员连通时，才能选出新的 Leader。";
     stale_read: fn(&str, &str) -> String =
         |member, value| format!("{member} returned the stale value {value}"),
         |member, value| format!("{member} 返回了过时的值 {value}");

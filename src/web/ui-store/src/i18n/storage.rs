@@ -96,7 +96,9 @@ fn describe_recovery_en(name: &str, is_running: bool, positions: &StorageProgres
     } else {
         format!("{name} will restart from its database file")
     };
-    let ending = if log > file {
+    let ending = if log == file.next() {
+        format!(" (current as of entry {file}) and replay entry {log} from its WAL.")
+    } else if log > file {
         format!(
             " (current as of entry {file}) and replay entries {} to {log} from its WAL.",
             file.next()
@@ -114,7 +116,9 @@ fn describe_recovery_zh(name: &str, is_running: bool, positions: &StorageProgres
     } else {
         format!("{name} 启动时会先加载数据库文件（截至条目 {file}）")
     };
-    let ending = if log > file {
+    let ending = if log == file.next() {
+        format!("，再从 WAL 重放条目 {log}。")
+    } else if log > file {
         format!("，再从 WAL 重放条目 {} 到 {log}。", file.next())
     } else {
         "。WAL 中没有更新的条目。".to_owned()

@@ -132,7 +132,7 @@ fn decoded_key_label(row: &BucketRow) -> String {
             let tombstone_mark = if row.key.len() > 17 { "†" } else { "" };
             format!(
                 "{}{tombstone_mark} {}",
-                revision,
+                super::revision_label(*revision),
                 elide_middle(&escape_bytes(key), MAX_KEY_CHARS)
             )
         }
@@ -152,7 +152,10 @@ fn format_bucket_key(key: &[u8]) -> String {
 }
 
 fn render_value_fields(row: &BucketRow, strings: &'static Strings) -> Html {
-    let name = row.change.as_ref().map(|change| change.1.to_string());
+    let name = row
+        .change
+        .as_ref()
+        .map(|change| super::revision_label(change.1));
     let name = name.unwrap_or_else(|| format_bucket_key(&row.key));
     let field = |(index, field): (usize, &ValueField)| {
         html! {
@@ -173,8 +176,6 @@ fn render_value_fields(row: &BucketRow, strings: &'static Strings) -> Html {
 fn format_field_value(field: &ValueField) -> String {
     match (&field.says, field.name) {
         (FieldValue::Number(id), "lease" | "ID") => LeaseId(id.cast_signed()).to_string(),
-        (FieldValue::Number(main), "create_revision" | "mod_revision") => format!("r{main}"),
-        (FieldValue::Number(count), "version") => format!("v{count}"),
         (FieldValue::Number(number), _) => number.to_string(),
         (FieldValue::Text(text), "") => elide_middle(&escape_bytes(text), 400),
         (FieldValue::Text(text), _) => format!("\"{}\"", elide_middle(&escape_bytes(text), 200)),

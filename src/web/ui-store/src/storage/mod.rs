@@ -19,12 +19,21 @@ use ui_base::{
     platform::browser,
 };
 use ui_host::{PanelProps, follow::Subject, host::Session};
+use units::Revision;
 
 /// The panel size to use until the panel has been measured.
 const DEFAULT_SIZE: Size = Size::new(480.0, 600.0);
 
 /// The margin on the left and right of each diagram, in pixels.
 const MARGIN: f64 = 12.0;
+
+/// Names a change as the other panels do. Later changes of one transaction add their sub-revision.
+fn revision_label(Revision { main, sub }: Revision) -> String {
+    match sub {
+        0 => format!("rev {main}"),
+        _ => format!("rev {main}.{sub}"),
+    }
+}
 
 /// Returns `false` on the first render, then re-renders in the next browser task and returns
 /// `true`. Callers defer expensive content until then, so that the panel opens immediately. Outside

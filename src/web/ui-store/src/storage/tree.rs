@@ -83,7 +83,7 @@ fn render_revision_button(
     html! {
         <button type="button" class="chip" data-gone={tombstone.to_string()}
             aria-pressed={followed.to_string()} {onclick}>
-            { revision.to_string() }
+            { super::revision_label(revision) }
             if tombstone { { "†" } }
         </button>
     }

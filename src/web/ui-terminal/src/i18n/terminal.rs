@@ -18,6 +18,8 @@ ui_base::texts! {
     /// Label of the endpoint picker.
     endpoint: &'static str = "Endpoint", "端点（endpoint）";
 
+    endpoint_help: &'static str = "The members that your commands connect to", "你的命令会连接到哪些成员";
+
     /// The endpoint picker's choice that lists every member.
     all_endpoints: &'static str = "all members", "全部成员";
 

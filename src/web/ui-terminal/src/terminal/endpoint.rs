@@ -77,7 +77,7 @@ pub(super) fn render_endpoint_picker(
     }
     html! {
         <select key={shell.name.clone()} ref={picker.clone()} class="endpoint"
-            aria-label={strings.terminal().endpoint} data-testid="endpoint" onchange={choose}>
+            aria-label={strings.terminal().endpoint} title={strings.terminal().endpoint_help} data-testid="endpoint" onchange={choose}>
             { for options.into_iter().map(|(value, label)| html! {
                 <option key={value.clone()} selected={value == chosen} value={value.clone()}>{ label }</option>
             }) }

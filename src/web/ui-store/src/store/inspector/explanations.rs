@@ -22,7 +22,7 @@ fn find_generation(
 /// Returns a sentence that explains the key's `create_revision`.
 pub(super) fn explain_create_revision(detail: &KeyDetail, strings: &Strings) -> String {
     let (number, tombstone) = find_generation(detail, detail.create);
-    let tombstone = tombstone.map(|tombstone| tombstone.revision.to_string());
+    let tombstone = tombstone.map(|tombstone| format!("rev {}", tombstone.revision.main));
     (strings.keys().explain_create_revision)(&format!("rev {}", detail.create), tombstone, number)
 }
 
