@@ -194,3 +194,14 @@ fn reload_returns_to_the_playground_after_many_lessons() {
     assert_eq!(user.output_of("get mine"), "mine\n1\n");
     assert_eq!(user.saved_work().len(), 1);
 }
+
+#[test]
+fn the_tour_never_mentions_a_pre_vote() {
+    let user = User::open(Mode::Learn);
+    for _ in 1..tab::built_in_tour().stages().count() {
+        skip_stage(&user);
+    }
+    let console = user.screen().first(".console").text();
+    assert!(console.contains("stepped down"), "{console}");
+    assert!(!console.contains("pre-vote"), "{console}");
+}

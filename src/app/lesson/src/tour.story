@@ -204,8 +204,8 @@ stage
 show cluster
 title en A new leader
 title zh 新的 Leader
-say en Two votes win. Every committed write was on at least two servers, so it survived. Now use $LEADER. Client libraries skip a crashed server.
-say zh 两票即当选。已提交的写入都至少存了两份，坏一台也不会丢。现在改连 $LEADER，客户端库会自动跳过崩溃的服务器。
+say en Two votes win. Each election starts a numbered **term**. Every committed write was on at least two servers, so it survived. Now use $LEADER. Client libraries skip a crashed server.
+say zh 两票即当选。每次选举都开启一个带编号的**任期**。已提交的写入都至少存了两份，坏一台也不会丢。现在改连 $LEADER，客户端库会自动跳过崩溃的服务器。
 connect $LEADER
 $ etcdctl put hello again
 

@@ -168,6 +168,9 @@ impl TranscriptView<'_> {
         let (mut rows, mut job_entries) = (Vec::new(), 0);
         let render_introduction = |(_, html): &(Micros, Html)| html! { <div key="introduction" class="entry" data-entry="introduction">{ html.clone() }</div> };
         let is_workbench = self.shared.usage == Usage::Workbench;
+        // The tour never says what a pre-vote is.
+        let folds_pre_votes =
+            self.shared.usage == Usage::Playground || self.pane.host.staged_player().is_some();
         let pre_votes = unfolded_pre_votes(entries, explained);
         let found = self.find.1.as_deref().and_then(super::entry::id_in_key);
         // A lesson's own text says what happens to its clients.
@@ -212,7 +215,7 @@ impl TranscriptView<'_> {
             {
                 continue;
             }
-            if self.shared.usage == Usage::Playground
+            if folds_pre_votes
                 && entry.content.is_failed_pre_vote()
                 && !pre_votes.contains(&entry.id)
                 && found != Some(entry.id)
