@@ -17,6 +17,7 @@ function inspect(rootSelector) {
   const SCROLLS_SIDEWAYS = "pre, code, [role=log], .code-line, .composer__choices";
   const PAGE = "html, body, main, .viewer-body";
   const OPEN_ANSWER = ".question:not(:has([data-right])) label";
+  const EXCERPT = ".catalog__excerpt";
   const TOLERANCE = 1.5;
   const SCROLLING = ["auto", "scroll"];
   // The window scrolls unless the page forbids it.
@@ -79,7 +80,8 @@ function inspect(rootSelector) {
       const tooltip = textOverflow === "ellipsis" && element.closest("[title]")?.getAttribute("title");
       const isAbridged = tooltip && tooltip.includes(element.textContent ?? "");
       isClipped ||= lostWidth > TOLERANCE && !isAbridged && !(scrollsX && element.closest(SCROLLS_SIDEWAYS));
-      isClipped ||= lostHeight > TOLERANCE && !scrollsY;
+      // An excerpt ends in an ellipsis, and opens the whole text.
+      isClipped ||= lostHeight > TOLERANCE && !scrollsY && !parent.matches(EXCERPT);
       visible = part;
       if (!hasArea(visible)) break;
     }
@@ -131,6 +133,8 @@ function inspect(rootSelector) {
   /** @type {(element: Element | null) => boolean} */
   const isSticky = (element) => {
     if (!element) return false;
+    // The console's button that leads to the newest output floats over the lines.
+    if (element.matches(".below")) return true;
     const { position, top, bottom } = getComputedStyle(element);
     return (position === "sticky" && (top !== "auto" || bottom !== "auto")) || isSticky(element.parentElement);
   };
