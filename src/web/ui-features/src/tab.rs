@@ -97,8 +97,13 @@ impl Tab {
             _ => {}
         }
         host.report_playground(self == Self::Playground && !is_staged);
-        host.set_panel_state(TAB_STATE_KEY, self.as_str().to_owned());
+        self.remember(host);
         host.set_page(None);
+    }
+
+    /// Makes this the tab in which the active session opens.
+    pub(crate) fn remember(self, host: &Host) {
+        host.set_panel_state(TAB_STATE_KEY, self.as_str().to_owned());
     }
 }
 

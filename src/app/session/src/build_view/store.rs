@@ -96,6 +96,17 @@ impl Session {
         model.leases_restarted_by =
             self.leader_elected_after(latest.as_ref().map(|(index, _)| *index));
         model.latest = latest.map(|(_, event)| event);
+        model.awaits_replay_on = self.awaits_replay(node).then(|| node.member().name.clone());
+    }
+
+    /// etcd writes its database file in batches, so the file of a killed member can lack the newest writes.
+    fn awaits_replay(&self, node: &Node) -> bool {
+        let (log, next) = (MemberLog::new(node), node.state().store.revision() + 1);
+        node.server().is_none()
+            && log.last_index() > log.applied_index()
+            && self
+                .time_of_revision(next)
+                .is_some_and(|time| time <= self.now())
     }
 
     /// Builds the rows and the columns.
@@ -116,16 +127,17 @@ impl Session {
             .min(store.revision());
         let first = (last + 1).saturating_sub(span).max(oldest).min(last);
 
-        let matching: Vec<&Bytes> = tree::matching_keys(store, &query.filter).collect();
+        let is_filtered = !query.filter.is_empty() || !query.only_keys.is_empty();
+        let matching: Vec<&Bytes> = tree::matching_keys(store, &query.filter)
+            .filter(|key| query.only_keys.is_empty() || query.only_keys.contains(key))
+            .collect();
         // Looking up every key would take most of the time, and usually none has been deleted.
         let has_only_live_keys =
-            query.filter.is_empty() && last == store.revision() && matching.len() == store.alive();
+            !is_filtered && last == store.revision() && matching.len() == store.alive();
         // A filter also finds keys that were deleted before the window.
         let keys_since = |first: u64| -> Vec<&Bytes> {
             let has_row = |key: &&Bytes| {
-                has_only_live_keys
-                    || !query.filter.is_empty()
-                    || key_exists_in_window(store, key, (first, last))
+                has_only_live_keys || is_filtered || key_exists_in_window(store, key, (first, last))
             };
             matching.iter().copied().filter(has_row).collect()
         };
@@ -145,29 +157,28 @@ impl Session {
             Columns::Squeezed => plan_rows(keys, is_folded.then_some(&query.toggled), &pinned),
         };
 
-        let (columns, planned) =
-            if columns == Columns::Squeezed && (is_folded || !query.filter.is_empty()) {
-                let breaks = self.column_breaks(query);
-                let choose = |keys: &[&Bytes], oldest| {
-                    let planned = plan(keys);
-                    let coverage = Coverage::new(keys, &planned);
-                    (
-                        coverage.columns(store, (oldest, last), span, &breaks),
-                        planned,
-                    )
-                };
-                // The window decides which deleted keys have rows, and the rows decide which revisions
-                // have columns. The second choice can only shorten the window.
-                let (estimate, planned) = choose(&matching, oldest);
-                keys = keys_since(estimate[0]);
-                if keys.len() == matching.len() {
-                    (estimate, planned)
-                } else {
-                    choose(&keys, estimate[0])
-                }
-            } else {
-                ((first..=last).collect(), plan(&keys))
+        let (columns, planned) = if columns == Columns::Squeezed && (is_folded || is_filtered) {
+            let breaks = self.column_breaks(query);
+            let choose = |keys: &[&Bytes], oldest| {
+                let planned = plan(keys);
+                let coverage = Coverage::new(keys, &planned);
+                (
+                    coverage.columns(store, (oldest, last), span, &breaks),
+                    planned,
+                )
             };
+            // The window decides which deleted keys have rows, and the rows decide which revisions
+            // have columns. The second choice can only shorten the window.
+            let (estimate, planned) = choose(&matching, oldest);
+            keys = keys_since(estimate[0]);
+            if keys.len() == matching.len() {
+                (estimate, planned)
+            } else {
+                choose(&keys, estimate[0])
+            }
+        } else {
+            ((first..=last).collect(), plan(&keys))
+        };
 
         let window = (columns[0], last);
         let coverage = Coverage::new(&keys, &planned);

@@ -15,6 +15,8 @@ pub struct ModelQuery {
     pub member: usize,
     /// The key filter, in the syntax of `RevisionsQuery::filter`.
     pub filter: String,
+    /// Unless it is empty, all other keys are left out.
+    pub only_keys: Vec<Bytes>,
     /// The last revision of the window. `None` follows the newest.
     pub until: Option<u64>,
     /// The maximum number of columns.
@@ -55,6 +57,8 @@ pub struct StoreModel {
     pub latest: Option<StoreEvent>,
     /// The leader's name, if its election has just restarted the leases' countdowns.
     pub leases_restarted_by: Option<String>,
+    /// The member's name, if it is down and its database file lacks writes that it will replay from its log.
+    pub awaits_replay_on: Option<String>,
     pub activity: StoreActivity,
 }
 

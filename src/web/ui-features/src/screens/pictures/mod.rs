@@ -301,7 +301,7 @@ pub(super) fn LessonFrame(props: &Props) -> Html {
         (Place::Pictures, cards),
         (
             Place::Explanation,
-            html! { if offers_why { <ExplanationPanel ..props.pane.clone() /> } },
+            html! { if offers_why { <ExplanationPanel pane={props.pane.clone()} /> } },
         ),
         (
             Place::Transcript,

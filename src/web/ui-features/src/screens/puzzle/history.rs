@@ -12,7 +12,7 @@ use ui_base::command::{
     frame::{Board, Place},
 };
 use ui_host::PanelProps;
-use ui_store::store::{ComparedStore, Store, callouts::LessonPresentation};
+use ui_store::store::{ComparedRole, ComparedStore, Store, callouts::LessonPresentation};
 use ui_terminal::terminal::{Console, Usage};
 
 /// Each command and its arguments. A level lists those that it, or an earlier level, needs.
@@ -43,7 +43,11 @@ impl LevelScreen<'_> {
             let presentation = LessonPresentation {
                 compared: Some(ComparedStore {
                     title,
-                    is_goal,
+                    role: if is_goal {
+                        ComparedRole::Goal
+                    } else {
+                        ComparedRole::Attempt
+                    },
                     keys: keys.clone(),
                     difference,
                 }),

@@ -129,7 +129,7 @@ pub(super) fn Playground(Props { pane, notices }: &Props) -> Html {
         (Place::TimeBar, html! { <TimeBar pane={pane.clone()} /> }),
         (
             Place::Explanation,
-            html! { <ExplanationPanel ..pane.clone() /> },
+            html! { <ExplanationPanel pane={pane.clone()} render_store={Callback::from(ui_store::store::render_compared_run)} /> },
         ),
     ];
     let handle = sheet::use_handle(pane, frame.sheet);
