@@ -68,7 +68,7 @@ export async function walk(page, most = Infinity) {
 async function course(page, base) {
   await enter(page, `${base}?mode=workbench&lang=zh`);
   await page.click(".header nav a:nth-child(3)");
-  await page.click("a", "如何写入、读取和删除");
+  await page.click("[data-testid=lesson-core-keys]");
   await walk(page, 3);
 }
 
@@ -95,7 +95,8 @@ async function chooseShell(page, name) {
 
 async function watch(page, base) {
   await enter(page, `${base}?mode=workbench&lang=en`);
-  await page.click("button", "New shell");
+  await page.click("[popovertarget=menu]");
+  await page.click('[role="menuitem"]', "New shell");
   const second = '[data-testid="shell-shell 2"]';
   await page.until((it) => document.querySelector(it)?.ariaPressed === "true", second);
   await page.type("etcdctl watch job/ --prefix\n");
@@ -118,6 +119,7 @@ async function killAndBack(page, base) {
     return now && now !== first && now;
   }, first);
   await page.click("button", "Pause");
+  await page.click("#tab-time");
   await page.click("button", "Previous election");
   await page.until(async () => (await (await window.etcdscopeReady).position()).past);
   await page.click("button", "Back to now");
@@ -130,7 +132,7 @@ async function goProgram(page, base) {
   await page.run(async (line) => (await window.etcdscopeReady).exec(line), `cat > txn.go <<'EOF'\n${program}EOF`);
   await page.type("go run txn.go\n");
   await printed(page, golden.split("\n")[0]);
-  await page.until(rests);
+  await page.until(async () => (await (await window.etcdscopeReady).output("shell 1")).status !== "running");
   const { stdout } = await page.run(async () => (await window.etcdscopeReady).output("shell 1"));
   assert.equal(stdout, golden);
 }
@@ -197,7 +199,8 @@ async function offline(page) {
   server.close();
   // What was done is kept, and comes back with the page.
   await enter(page, `${server.url}?mode=workbench&lang=en`);
-  await page.click("a", "How do I put, get and delete");
+  await page.click(".header nav a:nth-child(3)");
+  await page.click("[data-testid=lesson-core-keys]");
   await walk(page);
 }
 
