@@ -47,8 +47,8 @@ const LABELS = [
   [".store-bar .store-fill", 0.5, -0.8],
   [".store-watch [data-delivery=replayed]", -0.3, 0.6],
   ["[data-member='2'] .learn-timer", 1.08, 0.1],
-  ["[data-read=infra3]", 1.18, 0.5],
-  [".learn-entry.uncommitted", 0.5, 1.7],
+  ["[data-read=infra3]", 1.3, 0.5],
+  [".learn-entry.uncommitted", 1.15, 0.5],
   ["[data-link='0-2'] .learn-cut", 1.7, 0],
 ];
 
