@@ -65,8 +65,11 @@ async function expectSheets(page, release) {
   expect(numbersAndTexts(table)).toEqual(numbersAndTexts(release.read("details.csv")));
 }
 
+/** This step of `core-watches` is now a part of the step before it (src/app/lesson/src/stored/names.rs). */
+const MERGED_STEP = '  step "Try again with a revision"';
+
 async function expectLecture(page, release, file = "lecture.outcome") {
-  await expect.poll(() => lectureOf(page)).toEqual(release.lines(file));
+  await expect.poll(() => lectureOf(page)).toEqual(release.lines(file).filter((line) => line !== MERGED_STEP));
 }
 
 async function expectTeachersWork(page, release) {
