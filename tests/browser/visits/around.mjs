@@ -169,10 +169,9 @@ async function address(browser, base) {
   await frame.getByTestId("health-revision").filter({ hasText: "r1" }).waitFor();
   await page.goto(`${base}around`);
   await frame.getByTestId("health-revision").filter({ hasText: "r3" }).waitFor();
-  await frame.getByTestId("node-infra1").click({ force: true });
-  await frame.getByRole("button", { name: "Details" }).click();
-  await frame.getByRole("menuitem", { name: "Leases" }).click();
-  await frame.getByRole("tab", { name: "Leases", selected: true }).waitFor();
+  await frame.getByRole("button", { name: "infra1 actions" }).click({ force: true });
+  await frame.getByRole("tab", { name: "Lease heap" }).click();
+  await frame.getByRole("tab", { name: "Lease heap", selected: true }).waitFor();
   assert.equal(await frame.getByRole("menuitem", { name: /^Kill/ }).count(), 0);
   assert.deepEqual(troubles, []);
   await context.close();
