@@ -138,7 +138,8 @@ pub(super) fn upright_console_height(lesson: &Lesson, step: &Step) -> i32 {
     let mut targets = step.highlights.iter().map(|highlight| &highlight.target);
     match step.task {
         Some(_) if step.lines.iter().any(needs_more) => 216,
-        Some(_) => 176,
+        // The header, four lines of output, the prompt and its chips
+        Some(_) => 196,
         None if is_about_output || console_size(lesson) == ConsoleSize::Large => 176,
         None if targets.any(|target| target.is_drawn_in(Picture::Terminal)) => 140,
         // Four lines of output, and the prompt
