@@ -197,7 +197,7 @@ fn reload_returns_to_the_playground_after_many_lessons() {
 
 #[test]
 fn the_tour_never_mentions_a_pre_vote() {
-    let user = User::open(Mode::Learn);
+    let user = User::on_tour();
     for _ in 1..tab::built_in_tour().stages().count() {
         skip_stage(&user);
     }

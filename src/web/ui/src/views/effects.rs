@@ -2,7 +2,10 @@
 
 use yew::prelude::*;
 
-use super::{learn::{go_editor, splitters}, shortcuts_dialog};
+use super::{
+    learn::{go_editor, splitters},
+    shortcuts_dialog,
+};
 use ui_base::platform::{browser, focus, storage::Key};
 use ui_features::{screens, tab::Tab};
 use ui_host::{

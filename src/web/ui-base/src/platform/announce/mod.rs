@@ -126,7 +126,11 @@ mod tests {
             AnnouncementKind::Response,
             AnnouncementKind::Event,
         ];
-        for (verbosity, expected) in [(Verbosity::All, 3), (Verbosity::ResponsesOnly, 2), (Verbosity::Nothing, 0)] {
+        for (verbosity, expected) in [
+            (Verbosity::All, 3),
+            (Verbosity::ResponsesOnly, 2),
+            (Verbosity::Nothing, 0),
+        ] {
             assert_eq!(
                 kinds.iter().filter(|kind| verbosity.allows(**kind)).count(),
                 expected
