@@ -32,11 +32,11 @@ OK
 
 const WORDS = {
   en: {
-    menu: "Menu", open: "Check an article", check: "Check article", run: "Run all",
+    open: "Check an article", check: "Check article", run: "Run all",
     counts: ["3 matching", "1 different", "1 cannot run"], leave: "Close article",
   },
   zh: {
-    menu: "菜单", open: "检查一篇文章", check: "开始检查", run: "全部运行",
+    open: "检查一篇文章", check: "开始检查", run: "全部运行",
     counts: ["3 与 etcd 一致", "1 不一致", "1 无法运行"], leave: "关闭文章",
   },
 };
@@ -53,8 +53,8 @@ const paste = (lang) => async (browser, base) => {
   const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
   const { page } = visitor;
   await visitor.types("etcdctl put mine 1", "OK");
-  await visitor.button(words.menu).click();
-  await page.getByRole("menuitem", { name: words.open }).press("Enter");
+  await visitor.openLessons();
+  await visitor.button(words.open).press("Enter");
   const field = page.locator("#article-text");
   await field.fill(TEXT);
   await visitor.button(words.check).press("Enter");
