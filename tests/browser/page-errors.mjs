@@ -60,7 +60,7 @@ const LEGIBILITY_TIMEOUT_MS = 10_000;
 
 /** Counts illegible text on a page's last screen as errors. An open dialog or menu may cover the rest. */
 export async function reportIllegibleText(page) {
-  const cover = ":popover-open, dialog[open]";
+  const cover = ":is(:popover-open, dialog[open]):not(:has(:popover-open))";
   const inspect = async () => illegibleText(page, (await page.locator(cover).count()) ? cover : "body");
   // The test may have closed or crashed the page.
   const problems = await Promise.race([inspect().catch(() => []), setTimeout(LEGIBILITY_TIMEOUT_MS, [], { ref: false })]);

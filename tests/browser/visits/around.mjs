@@ -170,6 +170,9 @@ async function address(browser, base) {
   await page.goto(`${base}around`);
   await frame.getByTestId("health-revision").filter({ hasText: "r3" }).waitFor();
   await frame.getByRole("button", { name: "infra1 actions" }).click({ force: true });
+  assert.equal(await frame.getByRole("button", { name: "Kill the leader" }).count(), 0);
+  await frame.getByTestId("rev-2-0").click();
+  await frame.getByTestId("selection").locator("[data-field=value]").waitFor();
   await frame.getByRole("tab", { name: "Lease heap" }).click();
   await frame.getByRole("tab", { name: "Lease heap", selected: true }).waitFor();
   assert.equal(await frame.getByRole("menuitem", { name: /^Kill/ }).count(), 0);
