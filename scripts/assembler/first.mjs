@@ -29,9 +29,9 @@ const PLAYGROUND_WINDOWS = [
   [UPRIGHT_PHONE, [390, 750]],
   ["(max-width: 999px) and (orientation: portrait)", [768, 1024]],
   ["(max-width: 719px)", [667, 375]],
-  ["(max-width: 779px), (max-width: 899px) and (max-height: 423px)", [844, 390]],
+  ["(max-width: 779px), (max-width: 899px) and (max-height: 431px)", [844, 390]],
   ["(max-width: 899px)", [880, 600]],
-  ["(max-height: 423px)", [932, 400]],
+  ["(max-height: 431px)", [932, 400]],
   ["all", [1366, 700]],
 ];
 /** The store and cluster pictures, in the order of a window's sizes. */

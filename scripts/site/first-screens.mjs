@@ -12,7 +12,10 @@ const PLAYER = "scripts/site/play.browser.mjs";
 
 /** The first window whose media query matches is used. Its drawings are scaled to fit. */
 const WINDOWS = [
-  { query: "(max-width: 559px), (max-width: 719px) and (orientation: portrait)", viewport: { width: 390, height: 750 } },
+  {
+    query: "(max-width: 559px), (max-width: 719px) and (orientation: portrait)",
+    viewport: { width: 390, height: 750 },
+  },
   { query: "(max-width: 999px) and (orientation: portrait)", viewport: { width: 768, height: 1024 } },
   { query: "(max-width: 999px)", viewport: { width: 844, height: 390 } },
   { query: "all", viewport: { width: 1366, height: 700 } },

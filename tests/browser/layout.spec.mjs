@@ -39,12 +39,14 @@ test("layout: the check reports a place that moves without a reason", async ({ b
   await user.leave();
 });
 
-test("layout: a phone's inspector is a sheet, which a drag pulls up and a tap pushes down", async ({
+test("layout: a phone's inspector is a sheet, which a tap pushes down and a drag pulls up", async ({
   browser,
   appUrl,
 }) => {
   const user = await open(browser, appUrl, "&scene=config", PHONE);
   await user.byTestId("rev-5-0").tap();
+  await expect(user.byTestId("selection").getByRole("button", { name: /^rev 5/ })).toBeInViewport({ ratio: 1 });
+  await user.button("Shrink").tap();
   await expect(user.byTestId("store")).toBeVisible();
   const { x, y } = await user.button("Enlarge").boundingBox();
   await user.page.mouse.move(x + 30, y + 8);
@@ -53,8 +55,6 @@ test("layout: a phone's inspector is a sheet, which a drag pulls up and a tap pu
   await user.page.mouse.up();
   await expect(user.byTestId("store")).toBeHidden();
   await expect(user.prompt()).toBeInViewport({ ratio: 1 });
-  await user.button("Shrink").tap();
-  await expect(user.byTestId("store")).toBeVisible();
   await user.leave();
 });
 

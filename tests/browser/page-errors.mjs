@@ -63,7 +63,10 @@ export async function reportIllegibleText(page) {
   const cover = ":is(:popover-open, dialog[open]):not(:has(:popover-open))";
   const inspect = async () => illegibleText(page, (await page.locator(cover).count()) ? cover : "body");
   // The test may have closed or crashed the page.
-  const problems = await Promise.race([inspect().catch(() => []), setTimeout(LEGIBILITY_TIMEOUT_MS, [], { ref: false })]);
+  const problems = await Promise.race([
+    inspect().catch(() => []),
+    setTimeout(LEGIBILITY_TIMEOUT_MS, [], { ref: false }),
+  ]);
   lists.push(problems.map((problem) => `illegible: ${problem}`).filter((error) => !isDeclared(error)));
 }
 

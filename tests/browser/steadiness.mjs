@@ -26,7 +26,11 @@ export function watchPlaces() {
       new URLSearchParams(location.search).get("lesson"),
       document.querySelector(".learn").dataset.picture,
       document.querySelector(".puzzle")?.dataset.board,
-      [":is([data-place=pictures], [data-place=store]):not([inert])", ".paste, .editor, [data-enlarged]", ".article"].map(isShown),
+      [
+        ":is([data-place=pictures], [data-place=store]):not([inert])",
+        ".paste, .editor, [data-enlarged]",
+        ".article",
+      ].map(isShown),
       // Notices and the homework's bar stand above the frame.
       frame.offsetTop,
     ];

@@ -15,7 +15,13 @@ use units::Micros;
 
 /// Renders the web app for `session` in `language`, and returns the HTML.
 fn render_session(session: Session, language: Language) -> String {
-    render_app(Host::new(session), language)
+    render_app(host_with_all_options(session), language)
+}
+
+fn host_with_all_options(session: Session) -> Host {
+    let host = Host::new(session);
+    host.choose_options(ui_base::platform::route::PlaygroundOptions::ALL);
+    host
 }
 
 fn render_app(host: Host, language: Language) -> String {
@@ -110,7 +116,7 @@ fn chinese_translates_labels_but_not_test_ids() {
 
 #[test]
 fn errors_are_shown_in_the_ui_language() {
-    let host = Host::new(session_after_commands(&[
+    let host = host_with_all_options(session_after_commands(&[
         "sim kill infra2",
         "sim kill infra2",
     ]));

@@ -53,13 +53,15 @@ fn a_member_shows_its_revision_and_is_marked_while_it_is_behind() {
     user.enter("etcdctl put color red");
     user.wait(Micros::from_secs(1));
     assert_eq!(labels(&user), ["rev 2"; 3]);
-    user.enter("sim kill infra3");
-    user.enter("etcdctl put color blue");
+    user.enter("sim isolate infra3");
+    user.enter("etcdctl put color blue --endpoints=127.0.0.1:2379");
     user.wait(Micros::from_secs(1));
     assert_eq!(labels(&user), ["rev 3", "rev 3", "rev 2"]);
     let behind = picture(&user).all(r#"[data-behind="true"]"#);
     let names = Vec::from_iter(behind.iter().map(|label| label.attribute("data-read")));
     assert_eq!(names, [Some("infra3")]);
+    user.enter("sim kill infra3");
+    assert_eq!(labels(&user), ["rev 3", "rev 3"]);
 }
 
 #[test]

@@ -67,6 +67,7 @@ fn states() -> Vec<Contents> {
                 layout,
                 has_editor,
                 has_inspector,
+                is_inspector_long: false,
                 has_explanation,
             });
         }
@@ -211,7 +212,9 @@ fn find_fault(frame: &Frame, window: Size, dragged: &EdgePositions) -> Option<St
         }
     }
     let blank = size.width * size.height - covered;
-    (blank != 0).then(|| format!("{blank} square pixels are blank: {rects:?}"))
+    // Gaps meet in a square, at most three times.
+    let is_at_corners = [0, 1, 2, 3].map(|count| count * GAP * GAP).contains(&blank);
+    (!is_at_corners).then(|| format!("{blank} square pixels are blank: {rects:?}"))
 }
 
 #[test]

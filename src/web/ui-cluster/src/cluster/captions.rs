@@ -15,7 +15,7 @@ use session::{
 };
 use ui_base::{
     drawing::{
-        formatting::escape_key,
+        formatting::{elide_value, escape_key},
         geometry::{
             Rect,
             members::Caption,
@@ -111,6 +111,10 @@ impl ClusterRenderer<'_> {
             (node.power() != Power::Down).then(|| node.state().store.get(key))
         })?;
         let label = match pair {
+            Some(pair) if elide_value(&pair.value, self.label_columns()).contains('…') => (
+                (self.words.value_of)(pair.mod_revision),
+                labels::tint_class(key),
+            ),
             Some(pair) => (
                 self.label_for_put(key, &pair.value, self.label_columns()),
                 labels::tint_class(key),
@@ -133,6 +137,13 @@ impl ClusterRenderer<'_> {
         }
         if self.cluster.members[member].disk.wiped {
             return Some(self.plain("learn-fault middle", self.words.empty_disk.to_owned()));
+        }
+        // The database file of a member that is down lags its log, which would look like a lost write. Beside a
+        // guide, a revision says nothing before the first write.
+        if self.cluster.members[member].power == Power::Down
+            || (self.staging.is_some() && self.cluster.revision <= 1)
+        {
+            return None;
         }
         let (name, is_behind) = (self.cluster.member_name(member), self.is_behind(member));
         let ((text, tint), title) = self.selected_value(member).unwrap_or_else(|| {

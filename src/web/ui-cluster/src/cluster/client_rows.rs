@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::{
     ClusterRenderer,
+    client_list::Rows,
     clients::{Client, ClientState, Source},
 };
 use session::{
@@ -116,11 +117,14 @@ impl ClusterRenderer<'_> {
         let gaps = self.gaps.setter();
         let onmouseleave = move |_| gaps.set(Vec::new());
         html! {
-            <div class="client-list" ref={node} {onmouseleave} data-lines={if self.list.has_two_lines { "2" } else { "1" }}>
+            <div class="client-list" ref={node} {onmouseleave} data-lines={if self.list.has_two_lines { "2" } else { "1" }}
+                data-lone={(self.list.rows == Rows::Lone).then_some("true")} data-headed={self.list.has_heading().then_some("true")}>
+                if self.list.has_heading() { <h3 aria-hidden="true">{ self.words.clients }</h3> }
                 <ul aria-label={self.words.clients} tabindex={(hidden > 0).then_some("0")} {onscroll}>
                     { for self.clients.iter().map(|client| self.render_row(client)) }
                 </ul>
                 if hidden > 0 { <p>{ (self.words.more_clients)(hidden) }</p> }
+                if self.list.has_heading() && self.clients.len() == 1 { <small>{ self.words.no_other_clients }</small> }
             </div>
         }
     }
@@ -136,7 +140,11 @@ impl ClusterRenderer<'_> {
             ClientState::Ended => Some(words.ended),
         };
         let member = client.member.map(|member| self.cluster.member_name(member));
-        let note = trouble.or(member.filter(|_| self.layout.ports.is_empty()));
+        let unwired =
+            member.filter(|_| self.layout.ports.is_empty() && self.list.rows != Rows::Lone);
+        let note = trouble
+            .map(str::to_owned)
+            .or(unwired.map(|member| format!("→ {member}")));
         // A key that is too long loses its start, which it shares with other keys.
         let (verb, key) = match (client.job_kind(), name.split_once(' ')) {
             (Some(JobKind::Watching { .. } | JobKind::Renewing { .. }), Some((verb, key))) => {

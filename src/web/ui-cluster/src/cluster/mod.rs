@@ -32,7 +32,7 @@ use crate::{
         message::{MessageLayer, render_messages},
     },
 };
-use client_list::ClientList;
+use client_list::{ClientList, Rows};
 use lesson::{Text, puzzle::Move};
 use messages::AnimatedMessage;
 use session::{
@@ -68,6 +68,8 @@ pub struct LessonOptions {
     pub leader_continues: bool,
     /// Pairs of a shell name and its translated display name.
     pub client_names: Vec<(String, String)>,
+    /// Whether to keep room for the rows of clients that have yet to appear.
+    pub expects_clients: bool,
     /// In a puzzle, the possible moves. They replace the usual faults.
     pub moves: Option<Vec<Move>>,
 }
@@ -82,6 +84,7 @@ impl LessonOptions {
             is_interactive: true,
             leader_continues: false,
             moves: None,
+            expects_clients: !clients.is_empty(),
             client_names: clients.iter().map(name).chain([own]).collect(),
         }
     }
@@ -162,7 +165,12 @@ pub fn ClusterPicture(props: &Props) -> Html {
     let clients = clients::choose_clients(pane, props.staging.as_ref(), &ended, &gaps);
     let is_touch = *use_memo((), |()| browser::matches_media("(pointer: coarse)"));
     let scrolled = use_state_eq(|| 0.0);
-    let list = ClientList::new(measured, is_playground, is_touch, clients.len())
+    let rows = match &props.staging {
+        _ if is_playground => Rows::WithButtons,
+        Some(lesson) if clients.len() <= 1 && !lesson.expects_clients => Rows::Lone,
+        _ => Rows::Names,
+    };
+    let list = ClientList::new(measured, rows, is_touch, clients.len())
         .scrolled_by(*scrolled, clients.len());
     let list_node = client_list::use_list_style(list, scale);
     let layout = use_memo(

@@ -133,8 +133,8 @@ ui_base::texts! {
 
     /// Shown while no entry is selected.
     hint: &'static str =
-        "Each write is copied into every member’s log. Point at an entry for its details.",
-        "每次写入都会复制到每个成员的日志里。指向一个条目可查看详情。";
+        "Each write is copied into every member’s log. Select an entry for its details.",
+        "每次写入都会复制到每个成员的日志里。选择一个条目可查看详情。";
 
     /// Shown while the log is empty.
     empty_state: &'static str =

@@ -32,6 +32,8 @@ ui_base::texts! {
     saved: &'static str = "saved", "已保存";
     clients: &'static str = "Clients", "客户端";
     /// Takes the number of rows that are out of view.
+    no_other_clients: &'static str = "Each watch, lease renewal or lock gets a row here.", "每个监听、续约或锁都会在这里占一行。";
+
     more_clients: fn(usize) -> String = |count| format!("Scroll for {count} more"), |count| format!("滚动查看其余 {count} 个");
     /// The tooltip of a client's row. Takes its name and its member.
     connected_to: fn(&str, &str) -> String =
@@ -54,6 +56,8 @@ ui_base::texts! {
         ["Kill", "Restart", "Freeze", "Thaw", "Isolate", "Heal its links"],
         ["杀掉进程", "重启", "冻结", "解冻", "隔离", "恢复它的链路"];
     /// The label of a member that does not have the selected key.
+    /// Stands for a value that is too long for a member's label.
+    value_of: fn(i64) -> String = |revision| format!("from rev {revision}"), |revision| format!("rev {revision} 的值");
     absent: &'static str = "absent", "不存在";
     /// The tooltip of a member's revision. Takes the member, its revision and the cluster's.
     applied: fn(&str, u64, u64) -> String =

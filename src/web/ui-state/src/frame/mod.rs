@@ -78,7 +78,7 @@ impl Place {
             Self::Tabs => Size::new(240, 32),
             Self::Picture => Size::new(240, 120),
             Self::Cluster => Size::new(440, 170),
-            Self::TimeBar => Size::new(320, 40),
+            Self::TimeBar => Size::new(320, 44),
             Self::Explanation => Size::new(240, 200),
             Self::Seam(_) => Size::new(GAP, GAP),
             Self::Guide | Self::Transcript => Size::new(240, 72),
@@ -157,7 +157,7 @@ pub struct Frame {
 
 impl Frame {
     /// The most room that the header and the bottom margin take.
-    const OUTER_HEIGHT: i32 = 54;
+    const OUTER_HEIGHT: i32 = 58;
 
     /// Returns the frame's size in a window.
     pub fn size(&self, window: Size) -> Size {

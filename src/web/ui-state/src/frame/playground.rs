@@ -22,6 +22,8 @@ pub struct Contents {
     pub layout: Layout,
     pub has_editor: bool,
     pub has_inspector: bool,
+    /// Whether the inspector has more to show than a lowered sheet holds, as it has for a key or a member.
+    pub is_inspector_long: bool,
     pub has_explanation: bool,
 }
 
@@ -113,7 +115,7 @@ impl Arranger<Contents> {
         if !has_wide_bar {
             self.put(Place::TimeBar, pictures.take_bottom(bar));
         }
-        self.pictures(pictures.clone(), has_cluster.then_some(520));
+        self.pictures(pictures.clone(), has_cluster.then_some(480));
 
         self.put(Place::Toolbar, left.take_top(height_of(Place::Toolbar)));
         let (upper, share) = match (has_editor, self.contents.has_inspector) {
@@ -177,7 +179,7 @@ impl Arranger<Contents> {
             let prompt = lower.take_bottom(height_of(Place::Console));
             self.frame.places.pop();
             self.put(Place::Console, prompt);
-            self.sheet(Place::Inspector, lower, false);
+            self.sheet(Place::Inspector, lower, self.contents.is_inspector_long);
         }
     }
 

@@ -1,11 +1,10 @@
-//! Shows the stores of a comparison, the original's above the replay's. The panel crates do not depend on
+//! Shows the stores of a comparison, the original's above the replay's, if a key differs. The panel crates do not depend on
 //! each other, so the caller passes in the function that draws a store.
 
 use yew::prelude::*;
 
 use super::slices::Running;
 use crate::i18n::TerminalStrings as _;
-use session::Session;
 use ui_host::{ComparedRun, PanelProps, follow::SharedSelection};
 use what_if::Replay;
 
@@ -26,12 +25,11 @@ pub(super) fn Stores(props: &Props) -> Html {
     let hosts = use_memo(props.replay.clone(), |_| {
         sessions.map(|session| props.pane.host.for_display(session.clone()))
     });
-    let is_blank = |session: &Session| session.cluster().revision <= 1;
     let Some(comparison) = replay.comparison() else {
         return Html::default();
     };
     let keys = &comparison.keys;
-    if keys.count == 0 && sessions.into_iter().all(is_blank) {
+    if keys.count == 0 {
         return Html::default();
     }
     let store = |(side, title): (usize, &'static str)| {

@@ -84,7 +84,9 @@ pub const MIN_FONT: f64 = 12.0;
 const MIN_RADIUS: f64 = 19.0;
 const MAX_RADIUS: f64 = 70.0;
 /// The least width of the members' area that leaves room for wires.
-const WIRED_WIDTH: f64 = 250.0;
+const WIRED_WIDTH: f64 = 240.0;
+/// Beside a narrower column of clients, the members are centered in the whole picture.
+const NARROW_COLUMN: f64 = 60.0;
 /// The space between a caption and its member's timer ring.
 const CAPTION_GAP: f64 = 1.0;
 /// How much higher a caption's line is than its font.
@@ -217,9 +219,13 @@ impl Layout {
             _ => tallest.min(half_width * 3.0),
         };
         let top = (self.size.h + above - below - height) / 2.0;
+        let middle = match self.column < NARROW_COLUMN {
+            true => (self.size.w / 2.0).max(left + edge + beside + half_width),
+            false => self.size.w.midpoint(left),
+        };
         let position = |unit: &Point| {
             Point::new(
-                self.size.w.midpoint(left) + unit.x / widest * half_width,
+                middle + unit.x / widest * half_width,
                 top + (unit.y + 1.0) / (lowest + 1.0).max(1.0) * height,
             )
         };

@@ -44,6 +44,7 @@ fn read_contents(host: &Host) -> Contents {
             .alone
             .map_or(host.is_editor_open(), |alone| alone == Alone::Editor),
         has_inspector: false,
+        is_inspector_long: false,
         has_explanation: host.ui().explanation().is_some(),
     }
 }
@@ -68,6 +69,7 @@ pub(super) fn Playground(Props { pane, notices }: &Props) -> Html {
     let (subject, layout) = (pane.follow.subject.clone(), contents.layout);
     let contents = Contents {
         has_inspector: subject.is_some(),
+        is_inspector_long: matches!(subject, Some(Subject::Key { .. } | Subject::Member(_))),
         ..contents
     };
     let frame = arrange(Screen::Playground(contents), use_window_size(is_presenting));

@@ -131,6 +131,8 @@ impl Tour<'_> {
     pub(super) fn cluster_options(&self) -> LessonOptions {
         LessonOptions {
             is_interactive: !self.has_run_no_commands(),
+            // The pictures change their size before the first client appears.
+            expects_clients: false,
             leader_continues: self.has_highlight(&Target::Leader) && !self.player.is_playing(),
             ..LessonOptions::with_clients(&self.lesson.clients, self.pane.words)
         }
