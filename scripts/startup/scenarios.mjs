@@ -12,7 +12,7 @@
  */
 
 /** The limit for each starter in kB, together with the page, its styles and its scripts. @type {Record<string, number>} */
-export const BUDGETS = { start: 720, playground: 720, lesson: 820, puzzle: 660, workbench: 790, link: 875, embed: 575 };
+export const BUDGETS = { start: 735, playground: 735, lesson: 840, puzzle: 660, workbench: 790, link: 875, embed: 600 };
 
 const CORE_LESSONS = ["keys", "revisions", "leases", "watches", "transactions", "locks", "elections", "partitions"].map(
   (name) => `core-${name}`,

@@ -15,7 +15,7 @@
  */
 function inspect(rootSelector) {
   const SCROLLS_SIDEWAYS = "pre, code, [role=log], .code-line, .composer__choices";
-  const PAGE = "html, body, main, .viewer-body, .dialog";
+  const PAGE = "html, body, main, .viewer-body, .dialog, nav.contents";
   const OPEN_ANSWER = ".question:not(:has([data-right])) label";
   const EXCERPT = ".catalog__excerpt";
   const TOLERANCE = 1.5;
