@@ -76,7 +76,7 @@ async function calm(browser, base) {
   const count = await visitor.page.evaluate(changes, 3_000);
   assert.ok(count < 60, `${count} changes in 3 seconds`);
   await visitor.pause();
-  await visitor.page.locator('.messages[aria-hidden="false"]').waitFor({ state: "attached" });
+  await visitor.page.locator(":not([aria-hidden]) > .messages").waitFor({ state: "attached" });
   await visitor.leave();
 }
 

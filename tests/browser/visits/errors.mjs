@@ -46,7 +46,7 @@ async function failed(browser, base) {
   await cause.click();
   const known = visitor.byTestId("error-future-revision");
   await known.waitFor();
-  await known.getByRole("button", { name: "Revision or version" }).click();
+  await known.getByRole("button", { name: "What is a revision?" }).click();
   await visitor.byTestId("step-1").waitFor();
   await visitor.openPlayground();
   await visitor.type("mvcc: database space exceeded");

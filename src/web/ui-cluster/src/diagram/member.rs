@@ -109,7 +109,9 @@ pub fn render_role_glyph(role: Role, power: Power, radius: f64) -> Html {
 pub const MENU_MARK_RADIUS: f64 = 10.0;
 
 pub fn menu_mark_center(layout: &Layout, member: Point) -> Point {
-    member.translated(layout.radius * 0.7 + 4.0, -layout.radius * 0.7 - 2.0)
+    // The mark keeps clear of the name.
+    let offset = (layout.radius * 0.7 + 3.0).max(19.0);
+    member.translated(offset + 4.0, -offset - 2.0)
 }
 
 /// Renders three dots in a circle, for a member that has a menu.
