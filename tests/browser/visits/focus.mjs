@@ -94,7 +94,7 @@ async function clicks(browser, base) {
   const { end } = await api(page).position();
   await api(page).seek(end - 300_000);
   await clicked(visitor, page.getByRole("button", { name: /^Back to now/ }), "the way back to now");
-  for (const name of ["Pause", "Play", "Step", "Skip 5 s"]) {
+  for (const name of ["Pause", "Step", "Play", "Skip 5 s"]) {
     await clicked(visitor, visitor.button(name), name);
   }
   await clicked(visitor, page.getByRole("tab", { name: "Lease heap" }), "a tab");
@@ -195,7 +195,7 @@ async function vanishing(browser, base) {
 async function letters(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
-  await visitor.button("Step").focus();
+  await visitor.byTestId("play").focus();
   await page.keyboard.press("x");
   const dialog = page.getByRole("dialog", { name: "Cut links" });
   await dialog.waitFor();

@@ -148,6 +148,7 @@ async function narrowCluster(browser, base) {
   const clients = page.locator(".learn-client");
   await visitor.until(async () => (await clients.count()) >= 3, "the shells don't stand at their member");
   assert.deepEqual((await visitor.byTestId("stage").locator(".scene").evaluate(findLayoutProblems)).problems, []);
+  await visitor.showTab("log");
   assert.ok(await page.locator(".log-picture").evaluate((it) => it.scrollWidth <= it.clientWidth), "words at the log's edge");
   await visitor.leave();
 }

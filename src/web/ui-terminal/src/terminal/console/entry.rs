@@ -232,7 +232,7 @@ fn render_command(props: &Props, output: &CommandOutput, diff: Option<ReleaseDif
             .and_then(|follow| render_trace_tag(&output.command, &output.shell, follow, words));
         let label = html! {
             <p class="entry__label" data-name={props.client.clone()}>
-                <b data-code={is_code.then_some("true")} title={is_code.then(|| name.clone())}>{ name }</b>
+                <b data-code={is_code.then_some("true")} title={name.clone()}>{ name }</b>
                 if output.renewals > 0 { { render_repeat_button(props, 1, output.renewals as u64) } }
                 <span class="entry__margin" data-write={is_write} aria-live="off">{ tag }{ margin_text }</span>
             </p>
