@@ -69,11 +69,11 @@ pub(super) fn arrange(guided: Guided, window: Size) -> Frame {
     match (typing, guided.activity) {
         (Some(typing), _) => arranger.above_keyboard(typing, shape),
         _ if shape == Shape::Upright && guided.has_explanation => {
-            arranger.put(Place::Explanation, Area::WHOLE)
+            arranger.put(Place::Explanation, Area::WHOLE);
         }
         (None, Activity::Puzzle(board)) => arranger.puzzle(board, shape),
         _ if shape.is_narrow() && guided.layout.enlarges_console() => {
-            arranger.put(Place::Transcript, Area::WHOLE)
+            arranger.put(Place::Transcript, Area::WHOLE);
         }
         (None, Activity::Tour(tour)) => arranger.tour(tour, shape),
         (None, Activity::Lesson(lesson)) => arranger.lesson(lesson, shape),

@@ -81,7 +81,7 @@ impl Arranger<Guided> {
             None => {}
             Some(above) if !has_explanation => self.put(Place::Pictures, above),
             Some(above) if self.size_of(&above).contains(Place::Explanation.minimum()) => {
-                self.put(Place::Explanation, above)
+                self.put(Place::Explanation, above);
             }
             Some(_) => self.cover(Place::Explanation, rest),
         }

@@ -44,7 +44,7 @@ impl Arranger<Guided> {
         };
         match shape {
             Shape::Laptop if is_square => {
-                self.stack(&pictures, shares[0], Place::Store, Place::Members)
+                self.stack(&pictures, shares[0], Place::Store, Place::Members);
             }
             Shape::Laptop => self.pair(&pictures, shares[1], Place::Store, Place::Members),
             _ => self.put(picture, pictures),
