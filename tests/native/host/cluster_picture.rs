@@ -75,7 +75,14 @@ fn running_members_show_what_a_read_of_the_selected_key_returns() {
     user.enter(&format!("etcdctl del color {ALL_MEMBERS}"));
     user.wait(Micros::from_secs(1));
     select_key(&user, "color");
-    assert_eq!(labels(&user), ["absent", "absent", "rev 2"]);
+    assert_eq!(labels(&user), ["absent", "absent"]);
+    user.enter(&format!(
+        "etcdctl put color {} {ALL_MEMBERS}",
+        "x".repeat(40)
+    ));
+    user.wait(Micros::from_secs(1));
+    select_key(&user, "color");
+    assert_eq!(labels(&user), ["from rev 4"; 2]);
 }
 
 #[test]
@@ -86,7 +93,7 @@ fn a_stuck_write_stands_apart_from_the_label() {
     user.submit("sim kill infra2; sim kill infra3; etcdctl put color blue");
     user.wait(Micros::from_secs(3));
     assert_eq!(user.cluster().leader, None);
-    assert_eq!(labels(&user), ["rev 2", "color = blue", "rev 2", "rev 2"]);
+    assert_eq!(labels(&user), ["rev 2", "color = blue"]);
 }
 
 #[test]
@@ -101,7 +108,7 @@ fn rows_keep_their_order_and_members_their_places_as_clients_come_and_fail_over(
     }
     user.wait(Micros::from_secs(1));
     assert_eq!((rows(&user), centers()), (names.clone(), before.clone()));
-    picture(&user).assert_contains("Scroll for 12 more");
+    picture(&user).assert_contains("Scroll for 13 more");
     user.enter("sim kill infra1");
     user.wait(Micros::from_secs(8));
     assert_eq!((rows(&user), centers()), (names, before));
