@@ -24,6 +24,10 @@ export const LESSONS = [...CORE_LESSONS, ...LINKED_LESSONS, ...COMMON_LESSONS];
 /** The empty name is the map of the levels. */
 export const PUZZLES = ["", "one-more-revision"];
 
+/** Three puts and a lease, shared from release f0e717eb. */
+const EARLIER_LINK =
+  "#v1,ZU47DoMwFNtzCg9sESh5fAIDQwe2bj1BCI9SKQJEwv2btkvVerHkj2yObgpu2xkdDvZsA_dlYeDOGPoQrfdCaqUUUmSF3R9CqhchA6eqix77GWGhU67-U0nIkgpD3ZfzHsH9sGtEo5SQpM1PcYRGnn_eZNfhchsErxNk1RVUt2KxYQEltGbmWs-ubJxGNTYkng";
+
 /** @param {string[]} commands */
 const etcdctl = (...commands) => commands.map((command) => `etcdctl ${command}`);
 const SIMPLE = etcdctl(
@@ -246,6 +250,8 @@ export const SCENARIOS = {
     { query: WORKBENCH, steps: [...each("$", [SIMPLE[0], "etcdctl lease grant 60"]), "wait 20000"], devices: 4 },
   ],
   link: [
+    // A link of an earlier release is upgraded when it is read.
+    { query: EARLIER_LINK, steps: ["wait 1000", ...API_PUT] },
     {
       link: each("exec", SHORT_SESSION),
       steps: ["state", "wait 500", "state", "look", ...each("$", [SIMPLE[0], "", SIMPLE[1], ""])],
