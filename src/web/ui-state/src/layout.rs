@@ -14,7 +14,7 @@ pub enum LayoutCommand {
     RaiseSheet(bool),
     /// Reports what an on-screen keyboard types into.
     ReportTyping(Option<Typing>),
-    /// Gives the console beside a guide the pictures' room, or returns it.
+    /// On a screen with a guide, expands the console over the pictures, or restores its size.
     EnlargeConsole(bool),
     /// Reports whether the console shows a file's editor or the preview of a paste.
     ReportForm(bool),

@@ -120,7 +120,7 @@ impl Context {
 pub(super) struct Frame<'a> {
     /// The title of the browser's tab, without the app's name.
     pub title: &'a str,
-    /// What the screen is, if the cluster and the console are beside it.
+    /// The kind of guide, if the screen also shows the cluster and the console. `None` is a plain page.
     pub beside_cluster: Option<GuideKind>,
     /// Whether this is the catalog, or a page with its own way back. It needs no button to the catalog.
     pub is_catalog: bool,

@@ -3,7 +3,7 @@
 use super::{Area, Frame, GAP, Place, Row, Size, geometry::Divider};
 use crate::edges::EdgePositions;
 
-/// The widths from which a window is no phone, and no tablet. The style sheets have the same breakpoints.
+/// The minimum widths of the tablet and laptop layouts. The style sheets have the same breakpoints.
 pub(super) const TABLET_WIDTH: i32 = 720;
 pub(super) const LAPTOP_WIDTH: i32 = 1_000;
 /// The width from which a window on its side has two columns.

@@ -11,7 +11,7 @@ use crate::layout::{Layout, Typing};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Activity {
     Tour(Tour),
-    /// A lesson, or another text that has a cluster beside it.
+    /// A lesson, a challenge, a lab sheet, an article or an error's page.
     Lesson(Lesson),
     Puzzle(Board),
 }

@@ -52,12 +52,12 @@ pub enum Place {
     Seam(Splitter),
     /// The text and the buttons that lead through the tour, a lesson, a challenge or a puzzle.
     Guide,
-    /// The console beside a guide, which has no toolbar.
+    /// The console of a screen with a guide. It has no toolbar.
     Transcript,
     /// The pictures that a lesson's step names.
     Pictures,
     Store,
-    /// The cluster beside a guide, which has no buttons.
+    /// The cluster picture of a screen with a guide. It has no fault buttons.
     Members,
     Logs,
     /// The store that a puzzle asks for.

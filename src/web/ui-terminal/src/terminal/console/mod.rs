@@ -86,7 +86,7 @@ pub struct Props {
     pub usage: Usage,
     #[prop_or_default]
     pub clients: Vec<LessonClient>,
-    /// The value of `data-guide`. It says what the guide beside the console explains, which the console then omits.
+    /// The value of `data-guide`. `style/console.css` uses it to hide hints that the screen's guide already gives.
     #[prop_or_default]
     pub guide: Option<&'static str>,
     /// Whether a guided screen has a place for explanations, and they give nothing away.
