@@ -49,6 +49,11 @@ pub struct LessonSummary {
     pub moved: Vec<usize>,
 }
 
+/// Returns the estimated duration of some steps, at a minute and a half each.
+pub(crate) const fn estimated_minutes(steps: usize) -> usize {
+    (steps * 3).div_ceil(2)
+}
+
 impl LessonSummary {
     /// Returns what a core lesson teaches the reader to do. In an elective, `about` is the answer to its
     /// title, and is not shown before the end.
@@ -56,9 +61,8 @@ impl LessonSummary {
         (self.track == Track::Core).then_some(&self.about)
     }
 
-    /// Returns the estimated duration of the lesson, at a minute and a half per step.
     pub const fn estimated_minutes(&self) -> usize {
-        (self.steps * 3).div_ceil(2)
+        estimated_minutes(self.steps)
     }
 
     /// Converts a step index from the lesson's first published version to the current index, since

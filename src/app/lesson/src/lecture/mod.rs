@@ -7,6 +7,7 @@ use std::{fmt, ops::RangeInclusive};
 
 use crate::{
     base_lesson_name,
+    course::estimated_minutes,
     course::step_count,
     is_in_course,
     puzzle::LEVELS,
@@ -159,6 +160,33 @@ impl Lecture {
 }
 
 impl Part {
+    /// Changes which of a lesson's `step_count` steps the part plays, and its minutes in proportion.
+    pub fn trim(
+        &mut self,
+        change: impl FnOnce(&RangeInclusive<usize>) -> RangeInclusive<usize>,
+        step_count: usize,
+    ) {
+        let Content::Lesson { steps, .. } = &mut self.content else {
+            return;
+        };
+        let count = |steps: &RangeInclusive<usize>| {
+            (0..step_count)
+                .filter(|step| steps.contains(step))
+                .count()
+                .max(1)
+        };
+        let before = count(steps);
+        *steps = change(steps);
+        // The estimate is rounded, so scaling it would not bring it back with the steps.
+        let minutes = match self.minutes as usize {
+            minutes if minutes == estimated_minutes(before) => estimated_minutes(count(steps)),
+            minutes => ((2 * minutes * count(steps) + before) / (2 * before)).max(minutes.min(1)),
+        };
+        self.minutes = u32::try_from(minutes)
+            .unwrap_or(MAX_MINUTES)
+            .min(MAX_MINUTES);
+    }
+
     fn parse_with_notes(text: &str) -> Option<Self> {
         let (part, notes) = text.split_once(NOTES_SEPARATOR).unwrap_or((text, ""));
         let notes =
@@ -272,6 +300,20 @@ impl fmt::Display for Part {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn trimming_a_lesson_changes_its_minutes_in_proportion() {
+        // The first is the estimate for five steps, and comes back with them.
+        for (minutes, expected) in [(8, [3, 2, 8]), (20, [8, 4, 20]), (0, [0; 3])] {
+            let mut part =
+                Part::parse(&format!("lesson.{minutes}.core-keys")).expect("it is valid");
+            let trimmed = [1..=2, 4..=4, 0..=4].map(|steps| {
+                part.trim(|_| steps, 5);
+                part.minutes
+            });
+            assert_eq!(trimmed, expected);
+        }
+    }
 
     #[test]
     fn built_in_lectures_have_their_advertised_length() {

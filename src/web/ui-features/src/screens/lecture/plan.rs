@@ -320,6 +320,7 @@ impl PlanView<'_> {
         else {
             return None;
         };
+        let step_count = lesson.steps.len();
         let select = |label: &'static str, current: usize, is_first: bool| {
             let onchange = self.edit(move |parts, event: Event| {
                 let chosen = event
@@ -327,13 +328,13 @@ impl PlanView<'_> {
                     .value()
                     .parse()
                     .unwrap_or(current);
-                if let Content::Lesson { steps, .. } = &mut parts[index].content {
-                    *steps = if is_first {
-                        chosen..=chosen.max(*steps.end())
-                    } else {
-                        chosen.min(*steps.start())..=chosen
-                    };
-                }
+                parts[index].trim(
+                    |steps| match is_first {
+                        true => chosen..=chosen.max(*steps.end()),
+                        false => chosen.min(*steps.start())..=chosen,
+                    },
+                    step_count,
+                );
             });
             // A new option is the only kind whose `selected` attribute overrides the user's earlier choice.
             let options = lesson.steps.iter().enumerate().map(|(number, step)| html! {

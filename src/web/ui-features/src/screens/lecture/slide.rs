@@ -16,7 +16,7 @@ use ui_base::{
         prose::{render_prose, strip_markup},
     },
     i18n::Strings,
-    platform::announce::Announcement,
+    platform::{announce::Announcement, browser},
 };
 use ui_host::host::{GuideControls, StableHost};
 
@@ -41,6 +41,9 @@ pub(super) fn Slide(Props { host, words, place }: &Props) -> Html {
         !answer.is_empty() && *is_revealed,
         !answer.is_empty() && !*is_revealed,
     );
+    use_effect_with(shows_answer, |_| {
+        browser::scroll_within_panel(".slide-answer");
+    });
     let toggle = Callback::from(move |()| is_revealed.set(!*is_revealed));
     let controls = GuideControls {
         on_next_slide: hides_answer.then(|| toggle.clone()),
