@@ -12,7 +12,7 @@
  */
 
 /** The limit for each starter in kB, together with the page, its styles and its scripts. @type {Record<string, number>} */
-export const BUDGETS = { start: 735, playground: 735, lesson: 840, puzzle: 660, workbench: 790, link: 875, embed: 600 };
+export const BUDGETS = { start: 735, playground: 735, lesson: 840, puzzle: 660, workbench: 790, link: 900, embed: 600 };
 
 const CORE_LESSONS = ["keys", "revisions", "leases", "watches", "transactions", "locks", "elections", "partitions"].map(
   (name) => `core-${name}`,
@@ -133,6 +133,7 @@ export const SCENARIOS = {
       devices: 1,
     })),
     ...COMMON_LESSONS.map((name) => ({ query: `?lesson=${name}`, steps: ["wait 1000", "press", "look"] })),
+    { query: PLAYGROUND, steps: ["$ # A caption", `$ ${SIMPLE[0]}`, "$ # A question?", "look"] },
     // The first explanations: a put, a read through a follower, an expiry and an election.
     {
       query: PLAYGROUND,
@@ -259,6 +260,16 @@ export const SCENARIOS = {
     },
     { link: [...each("$", ORDINARY), ...WATCH], steps: ["wait 4000", "state", "look"] },
     { link: ["click .header a:nth-child(2)", ...each("$", [...SIMPLE, ...FAULTS])], steps: ["wait 2000", "look"] },
+    {
+      query: `${PLAYGROUND}&demo=1`,
+      link: [
+        "click .header a:nth-child(2)",
+        "$ # What happens?",
+        ...each("$", [...SHORT_SESSION, FAULTS[0]]),
+        "wait 3000",
+      ],
+      steps: [...Array(6).fill(["click [data-act=demo-next]", "wait 3000"]).flat(), "click [data-act=demo-back]"],
+    },
     // On a slow device, the app shows a new cluster until the link has been decoded.
     ...[2, 3, 8].map((latency) => ({
       link: each("exec", SHORT_SESSION),

@@ -9,7 +9,7 @@ use super::{
     new_file::{self, Readers},
     output, text,
 };
-use export::{PageStrings, Strings};
+use export::{Page, PageLanguage, Strings};
 use proof::harness::recorded;
 use session::Session;
 
@@ -39,7 +39,7 @@ enum Format {
     Sh,
     /// A Go program that runs against a real etcd
     Go,
-    /// A printable HTML page
+    /// A static HTML page, as the web app saves it but without its pictures and link
     Html,
     /// An etcd snapshot
     Db,
@@ -70,7 +70,9 @@ fn convert(format: Format, path: &str) -> Result<Vec<u8>> {
     let text = match format {
         Format::Sh => export::script(&session, &Strings::ENGLISH),
         Format::Go => export::export_go_program(&session, &Strings::ENGLISH),
-        Format::Html => Ok(export::export_html_page(&session, &PageStrings::ENGLISH)),
+        Format::Html => Ok(
+            Page::new(&session.with_only_comparisons(), PageLanguage::ENGLISH).to_html(&[], None),
+        ),
         Format::Db => return Ok(export::export_snapshot(&session).to_vec()),
     };
     text.map(String::into_bytes)

@@ -26,7 +26,7 @@ test("presenting: a demonstration plays one command per click, and keeps what th
   await expect(user.byTestId("slide")).not.toContainText("Redis");
 
   await page.keyboard.press("PageDown");
-  await user.byTestId("demonstration-start").waitFor();
+  await expect(user.byTestId("demo-position")).toHaveText("0 of 2");
   await page.keyboard.press("PageDown");
   await expect(revision).toHaveText("r2");
   await expect(log).not.toContainText("second");
@@ -35,11 +35,12 @@ test("presenting: a demonstration plays one command per click, and keeps what th
   await expect(user.byTestId("playground-note")).toContainText("kept as another timeline");
   await page.reload();
   await user.loaded();
-  await expect(log).toContainText("put first 1");
+  await expect(user.byTestId("demo-position")).toHaveText("1 of 2");
   await page.keyboard.press("PageDown");
   await expect(log).toContainText("put second 1");
   await expect(log).not.toContainText("class");
-  await page.locator(".time-bar__switch select").selectOption("main");
+  await user.exec("etcdctl get first");
+  await page.locator(".time-bar__switch select").selectOption("fork A");
   await expect(log).toContainText("put class 1");
   await user.leave();
 });

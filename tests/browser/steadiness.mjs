@@ -1,7 +1,7 @@
 // Reports a place that moves although nothing has happened that may move one.
 
 /**
- * Runs in the page, before the app. Only the window, a dragged divider, presenting, the Go editor and `view`
+ * Runs in the page, before the app. Only the window, a dragged divider, presenting, a demonstration, the Go editor and `view`
  * change a place. The inspector takes the console's older part, and the user pulls a sheet. Beside a guide, a place also
  * depends on the lesson, the tour's picture and the puzzle's board. A frame that scrolls has no fixed places.
  * A violation is logged as an error, which fails the test.
@@ -16,7 +16,9 @@ export function watchPlaces() {
     const dragged = ["console", "editor", "store"].map((name) => root.style.getPropertyValue(`--playground-${name}`));
     const isShown = (selector) => document.querySelector(selector) !== null;
     const window = [innerWidth, innerHeight, visualViewport.height, root.clientWidth, getComputedStyle(root).fontSize];
-    const open = [".learn-editor", "[data-alone]", "[data-above-keyboard]", "[data-prerendered]"].map(isShown);
+    const open = [".learn-editor", "[data-alone]", "[data-above-keyboard]", "[data-prerendered]", ".demonstration"].map(
+      isShown,
+    );
     // What is shown alone shares its room with the inspector and the notices.
     const sharesRoom = [
       isShown("[data-alone] [data-place=inspector]:not([inert])"),

@@ -1,7 +1,7 @@
 //! Tests that a session exported as a shell script or Go program reproduces the session's store.
 //! `scripts/check-exports` checks the same against real etcd.
 
-use export::{PageStrings, Strings};
+use export::{Page, PageLanguage, Strings};
 use goprogram::format_source;
 use proof::{harness::visits::check, validator};
 use session::{Input, Session, view::ExportError};
@@ -254,15 +254,64 @@ fn exported_go_program_gives_up_when_etcd_does_not_respond() {
     }
 }
 
+fn page_of(session: &Session) -> Page {
+    Page::new(&session.with_only_comparisons(), PageLanguage::ENGLISH)
+}
+
 #[test]
-fn html_export_escapes_keys_and_values() {
-    let session = session_from_inputs("+6000 $ put '<b>&' '<script>'\nend +100\n");
-    let page = export::export_html_page(&session, &PageStrings::ENGLISH);
+fn page_escapes_everything_that_comes_from_the_user() {
+    let session = session_from_inputs(
+        "+6000 file <i>.go \"<script>\"\n$ put '<b>&' '<script>'\nend +100\ncaption-at 0 6s </title><script> `<u>`\n",
+    );
+    let page = page_of(&session).to_html(&[], Some("https://example.com/?a=\"><script>"));
     assert!(
         page.contains("<td>&lt;b&gt;&amp;</td><td>&lt;script&gt;</td><td>2</td>"),
         "{page}"
     );
-    assert!(!page.contains("<script"), "{page}");
+    assert!(
+        page.contains("<h3>&lt;i&gt;.go</h3><pre>&lt;script&gt;</pre>"),
+        "{page}"
+    );
+    assert!(!page.contains("<script") && !page.contains("<u>"), "{page}");
+}
+
+#[test]
+fn page_has_everything_in_order_with_kept_comparisons_and_without_rewound_commands() {
+    let session = session_from_inputs(
+        "6s $ lease grant 2\n7s $ put a 1 --lease=$LEASE\nend 12s\ncaption-at 1 6.5s When?\ncaption-at 2 12s Gone\n\
+         branch rewound main 1 6.5s\n7s $ put secret 1\nend 8s\n\
+         branch \"no lease\" main 1 6.5s\n7s $ put a 1\nend 12s\ncompared-as \"It stays.\"\n",
+    );
+    let page = page_of(&session);
+    let pictures = Vec::from_iter(
+        (0..page.picture_count())
+            .map(|index| format!("[r{}]", page.moment(index).cluster().revision)),
+    );
+    let html = page.to_html(&pictures, None);
+    let mut rest = html.split_once("<main").expect("it has a body").1;
+    for part in [
+        "grant 2",
+        "[r1]",
+        "When?",
+        "--lease",
+        "OK",
+        "expired",
+        "[r3]",
+        "Gone",
+        "What if: no lease",
+        "It stays.",
+        "$ put a 1<",
+        "[r2]",
+    ] {
+        rest = rest
+            .split_once(part)
+            .unwrap_or_else(|| panic!("{part} in {html}"))
+            .1;
+    }
+    assert!(
+        !html.contains("secret") && html.matches("grant 2").count() == 1,
+        "{html}"
+    );
 }
 
 #[test]

@@ -134,7 +134,17 @@ fn released_scripts_and_links_keep_their_branches_and_playhead() {
 fn released_links_keep_their_question() {
     for file in saved("session.link") {
         let script = Script::parse(&read_script(&file)).expect("the script parses");
-        assert_eq!(script.selection, "Why 3?", "{file:?}");
+        let mut session = open_whole(&file);
+        session::stored::question::add_as_caption(&mut session, &script.selection);
+        let captions = session
+            .captions()
+            .iter()
+            .map(|caption| (&*caption.text, caption.at));
+        assert_eq!(
+            Vec::from_iter(captions),
+            [("Why 3?", session.position())],
+            "{file:?}"
+        );
     }
 }
 

@@ -158,8 +158,11 @@ async function ownParts(browser, base) {
   await other.printed(/^OK$/);
   await lecturer.enter("sim kill infra3");
   await other.printed("infra3 killed");
+  await other.button("Back to the demo").click();
+  assert.equal(await down(), 1);
   assert.match((await lecturer.press("PageDown")).text, /Make a write succeed/);
   await lecturer.press("PageUp");
+  await other.button("Show it").click();
   assert.equal(await down(), 2, "Page Up lost the presenter's command");
   await lecturer.press("PageUp");
   assert.equal(await down(), 1);

@@ -70,21 +70,14 @@ async function frozen(browser, base) {
   const moment = async () => /Current time: [\d:.]+/.exec(await dialog.innerText())[0];
   const [first, link] = [await moment(), await field.inputValue()];
   const { time } = await visitor.state();
-  // A click beside the fields, and typing: it is the question.
-  await dialog.getByRole("heading").first().click();
-  await visitor.page.keyboard.type("which one?");
-  assert.equal(await dialog.getByRole("textbox", { name: "Your question" }).inputValue(), "which one?");
-  assert.equal(await visitor.prompt().inputValue(), "", "it went to the command line behind");
   await visitor.advance(500);
-  // The first press is enough, and the picture is of the link with the question.
   await dialog.getByRole("button", { name: "QR code" }).click();
   await dialog.getByRole("img", { name: "QR code" }).waitFor();
-  assert.notEqual(await field.inputValue(), link, "the question travels");
+  assert.equal(await field.inputValue(), link);
   assert.equal(await moment(), first, "the moment moved on");
   const shared = await field.inputValue();
   const other = await Visitor.open(browser, base, { mode: "workbench" });
   await api(other.page).open(shared);
-  assert.match(await notice(other), /which one\?/);
   assert.ok((await other.state()).time <= time, "the link shows a later moment");
   await other.leave();
   await visitor.leave();
@@ -105,7 +98,7 @@ async function takenAway(browser, base) {
   assert.match(script, /^etcdctl put hello '<b>world<\/b>'$[^$]*^# infra1 killed$/m);
   const program = String(await saved("Go program", "main.go"));
   assert.match(program, /done\(cli\.Put\(withTimeout\(\), "hello", "<b>world<\/b>"\)\)/);
-  const page = String(await saved("Printable page", "session.html"));
+  const page = String(await saved("Save as a page", "session.html"));
   assert.match(page, /<td>hello<\/td><td>&lt;b&gt;world&lt;\/b&gt;<\/td><td>2<\/td>/);
   const database = await saved("Snapshot", "snapshot.db");
   assert.equal(database.length % 4096, 32, "pages, and their digest");

@@ -90,11 +90,13 @@ async function session() {
   await api(page).seek(playhead);
   saveLines("session.outcome", [...(await outcomeOf(page)), "", ...main, "", ...other]);
 
+  await user.prompt().fill("# Why 3?");
+  await page.keyboard.press("Enter");
   await user.button("Share").click();
+  await user.button("At this moment").click();
   await page.getByLabel(/^Include the other branch/).check();
-  await page.getByRole("textbox", { name: "Your question" }).fill("Why 3?");
   saveLink("session.link", await copy(user, "Copy link"));
-  await page.getByRole("tab", { name: "Files" }).click();
+  await user.button("Export").click();
   save("session.script", await download(user, "Save script"));
 }
 

@@ -42,6 +42,33 @@ fn expectations(text: &str) -> Vec<&str> {
 }
 
 #[test]
+fn captions_become_the_texts_of_the_steps() {
+    let mut session = session_after(
+        Config::tutorial(),
+        &["etcdctl put tea green", "etcdctl del tea"],
+    );
+    for (input, text) in [
+        (0, "This makes revision 2, not {r9}."),
+        (1, "Is it gone?"),
+        (2, "It is."),
+    ] {
+        let at = session
+            .position_before_input(input)
+            .unwrap_or(session.position());
+        session.add_caption(at, text).expect("the caption fits");
+    }
+    let lesson = parse("lesson", &validated_draft(&session)).expect("it is valid");
+    let texts = lesson.steps.iter().map(|step| {
+        let texts = step.says.iter().chain(&step.then);
+        Vec::from_iter(texts.map(|text| text.en.as_str())).join(" / ")
+    });
+    assert_eq!(
+        Vec::from_iter(texts),
+        ["This makes revision 2, not {r9}.", "Is it gone? / It is."]
+    );
+}
+
+#[test]
 fn writes_reads_and_deletes_become_steps() {
     let commands = [
         "etcdctl put tea green",

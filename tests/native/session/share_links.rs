@@ -15,7 +15,7 @@ const LINK_CHARS_MAX: usize = 2_500;
 
 fn encode_link(session: &Session) -> String {
     let payload = session
-        .link_payload("")
+        .link_payload()
         .expect("the session has its full history");
     fragment(&miniz_oxide::deflate::compress_to_vec(
         &payload,

@@ -42,7 +42,7 @@ fn states() -> Vec<Contents> {
         .chain(alone.map(|alone| (Some(alone), None)))
         .chain(typing)
     {
-        for bits in 0..64 {
+        for bits in 0..128 {
             let [
                 is_cluster,
                 has_editor,
@@ -50,6 +50,7 @@ fn states() -> Vec<Contents> {
                 has_inspector,
                 has_explanation,
                 is_raised,
+                has_player,
             ] = std::array::from_fn(|bit| bits >> bit & 1 == 1);
             let tab = match is_cluster {
                 true => PictureTab::Cluster,
@@ -69,6 +70,7 @@ fn states() -> Vec<Contents> {
                 has_inspector,
                 is_inspector_long: false,
                 has_explanation,
+                has_player,
             });
         }
     }

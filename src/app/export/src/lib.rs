@@ -1,4 +1,4 @@
-//! Exports a session as a shell script, a Go program, a printable HTML page or an etcd snapshot.
+//! Exports a session as a shell script, a Go program, an HTML page or an etcd snapshot.
 //!
 //! The script and the program recreate the session's keys, versions and revisions on a real etcd.
 //! Their writes are taken from the committed Raft log, so it doesn't matter how a request reached
@@ -13,7 +13,7 @@ mod page;
 mod program;
 mod script;
 
-pub use page::{PageStrings, export_html_page};
+pub use page::{Page, PageLanguage};
 pub use program::export_go_program;
 pub use script::script;
 

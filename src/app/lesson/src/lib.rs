@@ -45,8 +45,8 @@ pub use model::{
     matches_command,
 };
 pub use numbers::{
-    Citation, Counter, Renumber, fill_numbers, lease_label, literal_numbers, placeholder,
-    with_placeholders,
+    Citation, Counter, Renumber, escape_placeholders, fill_numbers, lease_label, literal_numbers,
+    placeholder, with_placeholders,
 };
 pub use parse::{
     CannotAssign, REMOVED_COMMAND, parse, parse_head, student_copy, without_solutions,

@@ -57,7 +57,7 @@ fn parse_placeholder(text: &str) -> Option<(Counter, u64, i64)> {
 }
 
 /// Writes each placeholder in `text` as `{\r7}`, which stands for the literal text `{r7}`.
-pub(super) fn escape_placeholders(text: &str) -> String {
+pub fn escape_placeholders(text: &str) -> String {
     let mut parts = text.split('{');
     let mut escaped = parts.next().unwrap_or_default().to_owned();
     for part in parts {

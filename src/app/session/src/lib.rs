@@ -63,10 +63,10 @@ pub use terminal::shell::{
     shell_number,
 };
 pub use terminal::transcript::replace_control_chars;
+pub use time::{CAPTION_CHARS_MAX, Caption, KeptComparison, Navigation, Position, Seek, Timeline};
 pub use time::{
     FactReplay, Pairing, Rebase, RebaseError, SkipReason, SkippedInput, find_generated_ids,
 };
-pub use time::{Navigation, Position, Seek};
 
 use inputs::journal::JournalEntry;
 use scene::Scene;

@@ -55,10 +55,9 @@ impl std::error::Error for LinkError {}
 
 impl Session {
     /// Returns [`Self::to_script`] as the text that a link compresses. A link for other people must be
-    /// made from [`Self::without_passwords`]. `selection` is the web app's current selection.
-    pub fn link_payload(&self, selection: &str) -> Option<Vec<u8>> {
-        let saved = self.to_script()?.with_selection(selection);
-        Some(saved.to_text(Style::Short).into_bytes())
+    /// made from [`Self::without_passwords`].
+    pub fn link_payload(&self) -> Option<Vec<u8>> {
+        Some(self.to_script()?.to_text(Style::Short).into_bytes())
     }
 }
 

@@ -11,6 +11,9 @@ use crate::{
 };
 use lesson::lesson_summaries;
 
+/// The text of all lessons, for `lesson::search`.
+pub const SEARCH_INDEX_URL: &str = "./lessons/search.txt";
+
 /// Fetches a file as text. Returns `None` if the request fails.
 pub async fn fetch_text(path: &str) -> Option<String> {
     fetch_body(path, "text").await?.as_string()

@@ -11,17 +11,12 @@ use session::{link::LinkError, script::ScriptError};
 use ui_base::{
     components::Button,
     i18n::Strings,
-    platform::{
-        announce::Announcement,
-        browser,
-        route::{Route, Screen},
-    },
+    platform::{announce::Announcement, browser, route::Screen},
 };
 use ui_cluster::i18n::ClusterStrings as _;
 use ui_host::host::{
     Host, OpenStatus, ReplayOutcome, RestoreStatus, SessionOrigin,
-    links::{link_question, open_link_up_to_first_error},
-    missing_file,
+    links::open_link_up_to_first_error, missing_file,
 };
 
 /// Returns the notice's text and whether it reports a problem, or `None` if there is nothing to
@@ -52,7 +47,9 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
         OpenStatus::Idle | OpenStatus::Opened(ReplayOutcome::Identical)
             if browser::is_in_iframe()
                 || !host.is_foreign_session()
-                || host.is_session_notice_dismissed() =>
+                || host.is_session_notice_dismissed()
+                || host.has_demonstration()
+                || host.origin() == SessionOrigin::Link && !host.has_own_session() =>
         {
             return None;
         }
@@ -133,18 +130,6 @@ fn make_partial_replay_handler(host: &Host, source: Rc<str>) -> Callback<MouseEv
     Callback::from(move |_| spawn_local(open_link_up_to_first_error(host.clone(), source.clone())))
 }
 
-/// Returns whether to show the question that a share link's author attached for its recipients.
-/// Unless dismissed, the question is shown while viewing a shared session, or while viewing the
-/// user's own restored session if the URL contains a link. Presenting that session
-/// removes the link from the URL, but the audience still needs the question.
-fn should_show_link_authors_question(host: &Host) -> bool {
-    let returned = matches!(host.restore_status(), RestoreStatus::Restored { .. });
-    !host.is_session_notice_dismissed()
-        && (host.is_foreign_session()
-            || (returned && (Route::current().has_session() || browser::is_presenting())))
-        && !has_left_session(host)
-}
-
 /// Returns whether the user has left the session for a page that does not show it, such as the list of
 /// lessons or a puzzle.
 fn has_left_session(host: &Host) -> bool {
@@ -189,21 +174,14 @@ pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| action(&host));
         html! { <Button {onclick}>{ label }</Button> }
     };
-    // The question that the link's author attached for its recipients.
-    let question_text = Some(link_question(host))
-        .filter(|text| !text.is_empty() && should_show_link_authors_question(host));
-    let shown = shown || question_text.is_some();
-    // Presentation mode hides a purely informational notice, except for its question.
+    // Presentation mode hides a purely informational notice.
     let is_informational = !is_error && !is_loading && file_picker.is_none();
     let is_plain = !matches!(
         host.open_status(),
         OpenStatus::Opened(ReplayOutcome::Unfinished(_) | ReplayOutcome::StoppedAtLine(_))
     );
-    let fits_header = is_plain
-        && !is_error
-        && file_picker.is_none()
-        && question_text.is_none()
-        && host.earlier_release_notice().is_none();
+    let fits_header =
+        is_plain && !is_error && file_picker.is_none() && host.earlier_release_notice().is_none();
     let switch_label = switch_session_label(host, strings);
     let strings = strings.share();
     // Announce only that the session is loading, not every percentage.
@@ -212,20 +190,11 @@ pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
     } else {
         text.clone()
     };
-    let announcement = question_text
-        .iter()
-        .cloned()
-        .chain([announcement])
-        .collect::<Vec<_>>()
-        .join(" ");
     html! {
         <div class="notice-bar" data-shown={shown.to_string()} data-alarm={is_error.to_string()}
             data-in-header={fits_header.then_some("true")} data-calm={is_informational.to_string()}>
             <div role="status" aria-live="off">
                 <Announcement first={true} text={announcement} />
-                if let Some(question_text) = question_text {
-                    <strong class="asked">{ question_text }</strong>
-                }
                 <details class="sentence"><summary><span>{ text }</span></summary></details>
             </div>
             if is_loading {

@@ -6,7 +6,7 @@ use session::{model::JobKind, script::parse_config};
 
 fn open(scene: PlaygroundScene) -> Session {
     scene
-        .build(Config::tutorial())
+        .build(Config::tutorial(), &[])
         .expect("the scene's inputs are accepted")
 }
 
@@ -17,7 +17,10 @@ fn every_scene_runs_without_errors_on_clusters_of_any_size() {
         .flat_map(|scene| [1, 3, 5].map(|members| (scene, members)))
     {
         let session = scene
-            .build(parse_config(&format!("members={members}")).expect("the settings are valid"))
+            .build(
+                parse_config(&format!("members={members}")).expect("the settings are valid"),
+                &[],
+            )
             .expect("the scene opens");
         let lines = session
             .shells()

@@ -16,6 +16,21 @@ use units::{Arrange as _, Micros, NodeId};
 const ENTRIES_MAX: usize = 100;
 
 impl Session {
+    /// Whether there is a leader or none can be elected, every member that can catch up has, and no request or watch
+    /// event is on its way.
+    pub fn is_cluster_at_rest(&self) -> bool {
+        if self.traffic() != crate::view::Traffic::Quiet {
+            return false;
+        }
+        let health = self.health();
+        let mut troubles = health.troubles.iter();
+        matches!(
+            health.election,
+            ElectionOutlook::None | ElectionOutlook::Idle
+        ) && !(health.quorum && troubles.any(|trouble| trouble.what == MemberCondition::Behind))
+            && !crate::play::is_delivering_events(self)
+    }
+
     /// Returns a summary of the cluster's health: its leader, quorum, alarm, unhealthy members and
     /// pending requests.
     pub fn health(&self) -> Health {

@@ -83,8 +83,19 @@ impl LogEntry {
             }
     }
 
+    /// Returns the position of the entry's last output up to `limit`, or that of its command's end.
+    pub(crate) fn last_position(&self, limit: Position) -> Position {
+        let Body::Output(output) = &self.body else {
+            return self.at;
+        };
+        let printed = output.count_up_to(limit).checked_sub(1);
+        let end = output.end.map(|(at, _)| at).filter(|at| *at <= limit);
+        end.or(printed.map(|last| output.chunks[last].at))
+            .unwrap_or(self.at)
+    }
+
     /// Whether the entry only repeats on a timer, as renewals and failed elections do.
-    fn is_routine(&self) -> bool {
+    pub(crate) fn is_routine(&self) -> bool {
         match &self.body {
             Body::Output(output) => output.role == Role::Renewal && output.end.is_none(),
             Body::Fault(..) => false,

@@ -105,6 +105,12 @@ sentences! {
     BranchInUse(name: String)
         "{name} is the first or the current branch, so it can't be deleted",
         "{name} 是第一个分支或当前分支，不能删除";
+    CaptionTooLong(most: usize)
+        "a caption can have at most {most} characters. Split it into two",
+        "一条解说最多 {most} 个字符：请分成两条";
+    TooManyCaptions(most: usize)
+        "a timeline can have at most {most} captions. Remove one first",
+        "一条时间线最多有 {most} 条解说：请先删除一条";
     TooManyInputs
         "this session is full: it can hold 200,000 inputs. Undo a command, delete a branch, or \
          start over",

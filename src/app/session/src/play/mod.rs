@@ -29,7 +29,7 @@ mod task;
 mod typed;
 mod undo;
 
-pub use crate::time::{Demonstration, DemonstrationStep};
+pub use crate::time::{Demonstration, StepText, Transition};
 pub use autoplay::{
     is_at_step, open_at_step, open_custom_at_step, play_step, play_step_with_programs,
     step_start_position, violation_observed_at,
@@ -56,7 +56,8 @@ pub use suggestions::{Reason, SuggestedCommand};
 pub(crate) use task::task_setup_inputs;
 pub use task::{TaskStatus, has_been_kept, set_up_task, task_status};
 pub use typed::step_command_positions;
+pub(crate) use undo::before_preparations;
 pub use undo::{
-    can_redo, can_undo, position_before_entry, redo, undid_several_commands, undo, undo_from_entry,
-    undo_position, undone_command,
+    can_redo, can_undo, ends_with_caption, position_before_entry, redo, undid_several_commands,
+    undo, undo_from_entry, undo_position, undone_command,
 };

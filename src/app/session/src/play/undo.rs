@@ -1,6 +1,6 @@
 //! Undoes one command, clicked fault or stop at a time.
 
-use crate::{Input, Position, Seek, Session, view::ShellState};
+use crate::{Caption, Input, Position, Seek, Session, view::ShellState};
 
 /// Returns the position before the input at `at`, and before those of the same moment that `is_skipped`.
 fn before_inputs(session: &Session, mut at: Position, is_skipped: fn(&Input) -> bool) -> Position {
@@ -26,7 +26,7 @@ const fn sets_up_shell(input: &Input) -> bool {
 
 /// Returns the position before the input at `at`, and before those that only prepared a shell for it. A
 /// lesson or demonstration also interrupts a shell to make room for a command.
-pub(super) fn before_preparations(session: &Session, at: Position) -> Position {
+pub(crate) fn before_preparations(session: &Session, at: Position) -> Position {
     before_inputs(session, at, |input| {
         sets_up_shell(input) || matches!(input, Input::Interrupt { .. })
     })
@@ -59,14 +59,28 @@ fn last_step(session: &Session) -> Option<Position> {
         })
 }
 
+/// Whether the playhead is in the present, and a caption follows the last command, fault or stop.
+pub fn ends_with_caption(session: &Session) -> bool {
+    let is_last = |caption: &Caption| {
+        let later = session.position().inputs.saturating_sub(caption.at.inputs);
+        !session.inputs().rev().take(later).any(Input::is_undo_step)
+    };
+    !session.is_in_past() && session.captions().last().is_some_and(is_last)
+}
+
 /// Whether the playhead is in the present, and there is a step to undo.
 pub fn can_undo(session: &Session) -> bool {
-    !session.is_in_past() && session.inputs().rev().any(Input::is_undo_step)
+    ends_with_caption(session)
+        || !session.is_in_past() && session.inputs().rev().any(Input::is_undo_step)
 }
 
 /// Returns to the moment before the last command, fault or stop, and removes everything after it from the
-/// branch. Returns `false` if there is nothing to undo.
+/// branch. A caption after that moment goes first, by itself. Returns `false` if there is nothing to undo.
 pub fn undo(session: &mut Session) -> bool {
+    if ends_with_caption(session) {
+        session.undo_last_caption();
+        return true;
+    }
     let step = can_undo(session).then(|| last_step(session)).flatten();
     let position = step.map(|at| before_inputs(session, at, sets_up_shell));
     position.map(|at| session.undo_to(at)).is_some()
@@ -74,7 +88,7 @@ pub fn undo(session: &mut Session) -> bool {
 
 /// Whether the playhead is in the present, and no input or change of branch has followed an undo.
 pub fn can_redo(session: &Session) -> bool {
-    !session.is_in_past() && session.undone_inputs().next().is_some()
+    !session.is_in_past() && !session.undone.is_empty()
 }
 
 /// Returns to the state before the latest undo. Returns `false` if there is nothing to redo.

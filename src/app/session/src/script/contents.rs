@@ -1,8 +1,10 @@
 //! A script in memory: what the parser returns and the writer takes.
 
+use std::sync::Arc;
+
 use bytes::Bytes;
 
-use super::{Fork, Playhead, RecordedHash, ScriptError, ScriptTime, read};
+use super::{BranchPosition, Fork, Playhead, RecordedHash, ScriptError, ScriptTime, read};
 use crate::{Borrowed, Input, time};
 use sim::Config;
 use units::Micros;
@@ -15,8 +17,8 @@ pub struct Script {
     pub branches: Vec<ScriptBranch>,
     /// The position of the playhead. `None` means the end of the last branch.
     pub playhead: Option<Playhead>,
-    /// Text that only the web app interprets, such as a question for the user who opens a link, or
-    /// UI state saved with the session.
+    /// Text that only the web app interprets, and that earlier releases wrote: a question for the user who opens
+    /// a link, or UI state.
     pub selection: String,
     /// The state hash at the playhead, if the script contains one.
     pub hash: Option<RecordedHash>,
@@ -35,6 +37,10 @@ pub struct ScriptBranch {
     /// A checksum for each command that started after the fork, or nothing.
     pub result_checksums: String,
     pub typed_ids: Vec<super::TypedId>,
+    /// All of the branch's captions, including those before the fork.
+    pub captions: Vec<(BranchPosition, Arc<str>)>,
+    /// The heading of the comparison that was kept as this branch.
+    pub comparison: Option<Arc<str>>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -58,6 +64,8 @@ impl Script {
                 end,
                 result_checksums: String::new(),
                 typed_ids: Vec::new(),
+                captions: Vec::new(),
+                comparison: None,
             }],
             playhead: None,
             selection: String::new(),
@@ -72,12 +80,6 @@ impl Script {
     pub fn parse(text: &str) -> Result<Self, ScriptError> {
         let (parsed, error) = read::parse_script(text);
         error.map_or(Ok(parsed.script), Err)
-    }
-
-    #[must_use]
-    pub fn with_selection(mut self, selection: &str) -> Self {
-        selection.clone_into(&mut self.selection);
-        self
     }
 
     /// Returns the inputs of all branches.

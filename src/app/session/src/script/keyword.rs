@@ -45,6 +45,8 @@ words! {
         End "end",
         ResultChecksums "result-checksums",
         TypedIds "typed-ids",
+        Caption "caption-at",
+        Comparison "compared-as",
         At "at",
         Select "select",
         Hash "hash",

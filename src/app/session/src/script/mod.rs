@@ -31,7 +31,9 @@
 //! * `endpoint 127.0.0.1:22379`: the shell's default endpoint. `endpoint all` follows the members.
 //! * `run`: a command that is already split into arguments.
 //! * `result-checksums` and `typed-ids`: what a later release needs to compare a branch's results.
-//! * `select TEXT`: the selection in the web app.
+//! * `caption-at INPUTS TIME "…"`: a caption of the branch.
+//! * `compared-as "…"`: the heading of the comparison that was kept as the branch.
+//! * `select TEXT`: what earlier releases kept for the web app.
 //! * `hash 0123456789abcdef 0.2.0`: the state hash at the playhead and the release that computed it,
 //!   which let a replay check that it reached the same state.
 //!

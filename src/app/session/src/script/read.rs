@@ -14,8 +14,9 @@ use super::{
     token::{ABSENT_TOKEN, is_reserved, next_token, starts_with_quote},
 };
 use crate::{
-    Borrowed, Command, ExternalAction, ExternalCall, FIRST_SHELL, Input, Refusal, commands, stored,
-    time::{BRANCHES_MAX, MAIN_BRANCH},
+    Borrowed, Caption, Command, ExternalAction, ExternalCall, FIRST_SHELL, Input, Refusal,
+    commands, stored,
+    time::{BRANCHES_MAX, CAPTIONS_MAX, MAIN_BRANCH},
 };
 use units::Micros;
 
@@ -109,6 +110,8 @@ fn empty_branch(name: String, fork: Option<Fork>) -> ScriptBranch {
         end,
         result_checksums: String::new(),
         typed_ids: Vec::new(),
+        captions: Vec::new(),
+        comparison: None,
     }
 }
 
@@ -159,10 +162,35 @@ impl ScriptParser {
                 };
                 self.current_branch().typed_ids = ids;
             }
+            Directive::Caption => self.parse_caption(rest)?,
+            Directive::Comparison => {
+                self.current_branch().comparison = Some(next_text_token(rest)?.0.into());
+            }
             Directive::At => self.parse_playhead(rest)?,
             Directive::Select => self.script.selection = next_text_token(rest)?.0,
             Directive::Hash => self.parse_hash(rest)?,
         }
+        Ok(())
+    }
+
+    fn parse_caption(&mut self, rest: &str) -> ScriptResult<()> {
+        let Some((at, rest)) = self.parse_branch_position(rest)? else {
+            return syntax_error(
+                r#"expected a caption such as: caption-at 2 7.5s "What happens?""#,
+            );
+        };
+        let text = match starts_with_quote(rest) {
+            true => next_text_token(rest)?.0,
+            false => rest.to_owned(),
+        };
+        let text = Caption::validate(&text).map_err(ScriptErrorKind::Refused)?;
+        let captions = &mut self.current_branch().captions;
+        if captions.len() >= CAPTIONS_MAX {
+            return Err(ScriptErrorKind::Refused(Refusal::TooManyCaptions(
+                CAPTIONS_MAX,
+            )));
+        }
+        captions.push((at, text));
         Ok(())
     }
 
@@ -225,7 +253,7 @@ impl ScriptParser {
             )));
         }
         let (parent, rest) = self.parse_branch_reference(rest)?;
-        let Some(at) = self.parse_branch_position(rest)? else {
+        let Some((at, _)) = self.parse_branch_position(rest)? else {
             return syntax_error(
                 "branch needs an input count and a time, as in: branch B main 2 7.5s",
             );
@@ -263,22 +291,26 @@ impl ScriptParser {
 
     fn parse_playhead(&mut self, rest: &str) -> ScriptResult<()> {
         let (branch, rest) = self.parse_branch_reference(rest)?;
-        let at = self.parse_branch_position(rest)?;
+        let at = self.parse_branch_position(rest)?.map(|(at, _)| at);
         self.script.playhead = Some(Playhead { branch, at });
         Ok(())
     }
 
-    /// Parses an input count followed by a time. Returns `None` if there is no further token.
-    fn parse_branch_position(&self, rest: &str) -> ScriptResult<Option<BranchPosition>> {
+    /// Parses an input count followed by a time, and returns them with the rest of the line. Returns `None` if there
+    /// is no further token.
+    fn parse_branch_position<'a>(
+        &self,
+        rest: &'a str,
+    ) -> ScriptResult<Option<(BranchPosition, &'a str)>> {
         let Some((inputs, rest)) = next_token(rest) else {
             return Ok(None);
         };
         let inputs = parse_number(&inputs)?;
-        let (place, _) = self.parse_time(rest)?;
+        let (place, rest) = self.parse_time(rest)?;
         let place = place.ok_or(ScriptErrorKind::Unread(
             "expected a time, as in: 2 7.5s".to_owned(),
         ))?;
-        Ok(Some(BranchPosition { inputs, place }))
+        Ok(Some((BranchPosition { inputs, place }, rest)))
     }
 
     /// Parses the time at the start of a line, if there is one. Returns the time and the rest of

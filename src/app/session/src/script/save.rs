@@ -133,6 +133,15 @@ impl Session {
             end: encoder.encode(tip.stamp(), tip.has_no_due_events()),
             result_checksums: String::new(),
             typed_ids: Vec::new(),
+            captions: (branch.captions.iter())
+                .map(|caption| {
+                    (
+                        to_branch_position(&branch.entries, caption.at),
+                        caption.text.clone(),
+                    )
+                })
+                .collect(),
+            comparison: branch.comparison.clone().filter(|_| parent.is_some()),
         })
     }
 }

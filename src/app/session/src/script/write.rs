@@ -116,6 +116,16 @@ impl<'a> Writer<'a> {
             let ids = Vec::from_iter(branch.typed_ids.iter().map(|id| id.to_text()));
             self.write_directive(Directive::TypedIds, &[&ids.join(" ")]);
         }
+        for (at, text) in &branch.captions {
+            let text = quote_and_escape(text.as_bytes());
+            self.write_directive(Directive::Caption, &[&format_branch_position(*at), &text]);
+        }
+        if let Some(heading) = &branch.comparison {
+            self.write_directive(
+                Directive::Comparison,
+                &[&quote_and_escape(heading.as_bytes())],
+            );
+        }
     }
 
     fn format_next_time(&mut self, place: ScriptTime) -> String {

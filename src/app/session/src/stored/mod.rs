@@ -3,5 +3,6 @@
 
 pub mod homework;
 pub(crate) mod lease_ids;
+pub mod question;
 pub mod script;
 pub(crate) mod sheet;

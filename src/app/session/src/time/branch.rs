@@ -1,7 +1,9 @@
 //! One branch of a session's history: its inputs, keyframes and timeline events. Forking never
 //! truncates a branch.
 
-use super::{Chronicle, Position, keyframes::Keyframes};
+use std::sync::Arc;
+
+use super::{Caption, Chronicle, Position, keyframes::Keyframes};
 use crate::{JournalEntry, scene::Scene};
 use units::{List, Micros};
 
@@ -29,6 +31,10 @@ pub(crate) struct Branch {
     /// The branch's inputs, oldest first, except for those that have been discarded.
     pub(crate) entries: List<JournalEntry>,
     pub(crate) discarded_inputs: usize,
+    /// Ordered by position.
+    pub(crate) captions: Arc<[Caption]>,
+    /// The heading of the comparison that the user has kept as this branch.
+    pub(crate) comparison: Option<Arc<str>>,
     pub(super) keyframes: Keyframes,
     /// Whether keyframes are stored rarely, which saves memory and makes seeks slower.
     pub(super) has_sparse_keyframes: bool,
@@ -45,6 +51,8 @@ impl Branch {
             parent: None,
             entries: List::new(),
             discarded_inputs: 0,
+            captions: Arc::default(),
+            comparison: None,
             keyframes: Keyframes::new(first),
             has_sparse_keyframes: false,
             chronicle: Chronicle::default(),
@@ -56,6 +64,7 @@ impl Branch {
     /// branch's index in the session.
     pub(super) fn fork(&self, parent_index: usize, name: String, scene: &Scene) -> Self {
         let at = scene.position();
+        let captions = self.captions.partition_point(|caption| caption.at <= at);
         Self {
             name,
             parent: Some(Fork {
@@ -64,6 +73,8 @@ impl Branch {
             }),
             entries: self.entries.take(at.inputs - self.discarded_inputs),
             discarded_inputs: self.discarded_inputs,
+            captions: self.captions[..captions].into(),
+            comparison: None,
             keyframes: self.keyframes.truncated_at(at),
             has_sparse_keyframes: self.has_sparse_keyframes,
             chronicle: self.chronicle.truncated_at(at),
@@ -115,6 +126,8 @@ impl Branch {
     fn discard_inputs_and_events_before(&mut self, first: Position) {
         self.entries = self.entries.skip(first.inputs - self.discarded_inputs);
         self.discarded_inputs = first.inputs;
+        let discarded = self.captions.partition_point(|caption| caption.at < first);
+        self.captions = self.captions[discarded..].into();
         self.chronicle.discard_before(first);
     }
 }

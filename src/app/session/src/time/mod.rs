@@ -9,7 +9,9 @@
 //! 3. Seeking and forking never truncate a branch. Only an undo does.
 
 mod branch;
+mod captions;
 mod chronicle;
+mod comparisons;
 mod demonstration;
 mod facts;
 mod keyframes;
@@ -21,8 +23,11 @@ mod travel;
 mod undo;
 
 pub(super) use branch::{Branch, COMMITS_MAX, Fork, INPUTS_MAX};
+pub(super) use captions::CAPTIONS_MAX;
+pub use captions::{CAPTION_CHARS_MAX, Caption};
 pub(super) use chronicle::{Chronicle, CommandStart, CommitRecord, LeaseEvent, partition_point};
-pub use demonstration::{Demonstration, DemonstrationStep};
+pub use comparisons::{KeptComparison, Timeline};
+pub use demonstration::{Demonstration, StepText, Transition};
 pub use facts::FactReplay;
 pub use position::Position;
 pub use rebase::{Pairing, Rebase, RebaseError, SkipReason, SkippedInput, find_generated_ids};
@@ -138,6 +143,10 @@ impl Session {
     /// Returns the name of the current branch.
     pub fn branch_name(&self) -> &str {
         &self.branches[self.current_branch].name
+    }
+
+    pub const fn is_on_first_branch(&self) -> bool {
+        self.current_branch == 0
     }
 
     /// Returns the names of all branches, in creation order.

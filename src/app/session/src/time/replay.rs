@@ -65,6 +65,23 @@ impl ReplayTarget {
             Self::At(position) => position >= other,
         }
     }
+
+    /// Returns a branch's input with this index, unless the target precedes it.
+    pub(super) fn next_entry(self, branch: &Branch, index: usize) -> Option<&JournalEntry> {
+        branch.input_at(index).filter(|entry| match self {
+            Self::Time(time) => entry.stamp.time <= time,
+            Self::At(position) => index < position.inputs,
+        })
+    }
+
+    /// Returns where a replay that has applied `inputs` of a branch's inputs stops next.
+    pub(super) fn next_stop(self, branch: &Branch, inputs: usize) -> Stop {
+        match (self.next_entry(branch, inputs), self) {
+            (Some(entry), _) => Stop::At(entry.stamp),
+            (None, Self::At(position)) => Stop::At(position.stamp),
+            (None, Self::Time(time)) => Stop::Time(time),
+        }
+    }
 }
 
 /// Replays a branch's history on one of its earlier states. The branch records nothing.
@@ -89,13 +106,7 @@ impl<'a> BranchReplay<'a> {
 
     /// Returns the next input, unless the target precedes it.
     pub(crate) fn next_entry(&self) -> Option<&'a JournalEntry> {
-        let index = self.scene.inputs;
-        self.branch
-            .input_at(index)
-            .filter(|entry| match self.target {
-                ReplayTarget::Time(time) => entry.stamp.time <= time,
-                ReplayTarget::At(position) => index < position.inputs,
-            })
+        self.target.next_entry(self.branch, self.scene.inputs)
     }
 
     /// Replays up to the target.
@@ -119,11 +130,7 @@ impl Replay for BranchReplay<'_> {
     }
 
     fn next_stop(&self) -> Stop {
-        match (self.next_entry(), self.target) {
-            (Some(entry), _) => Stop::At(entry.stamp),
-            (None, ReplayTarget::At(position)) => Stop::At(position.stamp),
-            (None, ReplayTarget::Time(time)) => Stop::Time(time),
-        }
+        self.target.next_stop(self.branch, self.scene.inputs)
     }
 
     fn apply_next_input(&mut self) -> bool {

@@ -20,12 +20,7 @@ impl Session {
     /// Makes `at` the end of the current branch. The playhead must be in the present. Files
     /// that the user has saved or added since then are kept, because they may be the only copy.
     pub(crate) fn undo_to(&mut self, at: Position) {
-        let mut undone = std::mem::take(&mut self.undone);
-        undone.push(Arc::new(Undone {
-            scene: self.scene.clone(),
-            branches: self.branches.clone(),
-            kept_inputs: at.inputs,
-        }));
+        let undone = self.undone_with_present(at.inputs);
         let branch = &self.branches[self.current_branch];
         let files: Vec<Input> = (at.inputs..)
             .map_while(|index| Some(&branch.input_at(index)?.input))
@@ -44,6 +39,35 @@ impl Session {
         }
     }
 
+    pub(crate) fn undo_last_caption(&mut self) {
+        let (undone, mut captions) = (
+            self.undone_with_present(self.scene.inputs),
+            self.captions().to_vec(),
+        );
+        captions.pop();
+        self.replace_captions(captions);
+        self.undone = undone;
+    }
+
+    /// Takes the states that a redo restores, and adds the present one.
+    fn undone_with_present(&mut self, kept_inputs: usize) -> Vec<Arc<Undone>> {
+        let mut undone = std::mem::take(&mut self.undone);
+        undone.push(Arc::new(Undone {
+            scene: self.scene.clone(),
+            branches: self.branches.clone(),
+            kept_inputs,
+        }));
+        undone
+    }
+
+    /// Returns a copy that has only the current branch, up to `at`.
+    #[must_use]
+    pub fn ending_at(&self, at: Position) -> Self {
+        let mut copy = self.without_other_branches();
+        copy.truncate_to(at);
+        copy
+    }
+
     /// Makes `at` the end of the current branch, and keeps nothing that came later.
     pub(super) fn truncate_to(&mut self, at: Position) {
         self.seek_to_target(ReplayTarget::At(at));
@@ -51,6 +75,7 @@ impl Session {
         let old = &self.branches[current];
         self.branches[current] = Branch {
             parent: old.parent,
+            comparison: old.comparison.clone(),
             ..old.fork(current, old.name.clone(), &self.scene)
         };
         // Every branch holds its whole history, so a fork point can move back.
@@ -86,6 +111,7 @@ impl Session {
     #[must_use]
     pub fn without_other_branches(&self) -> Self {
         let mut branch = self.branches[self.current_branch].clone();
+        branch.comparison = None;
         if branch.parent.take().is_some() {
             MAIN_BRANCH.clone_into(&mut branch.name);
         }

@@ -59,12 +59,8 @@ ui_base::texts! {
     continue_own: fn(&str) -> String = |title| format!("Continue your “{title}”"), |title| format!("继续编辑你的“{title}”");
     scan_homework: &'static str = "Scan the code to open your homework.", "扫码打开作业。";
     demo_help: &'static str =
-        "To prepare a demonstration, run its commands in the playground. Then add “Playground, as it is now”. Each click plays one command.",
-        "要准备演示，先在“自由练习”里运行这些命令，再添加“自由练习（当前的样子）”。演示时每按一次播放一条。";
-    demo_start: &'static str = "Page Down plays this demonstration, one command at a time.", "按 Page Down 逐条播放这段演示。";
-    demo_returned: &'static str =
-        "Back to the demonstration. What the class typed is kept as another timeline. Choose it in the bar at the bottom.",
-        "已回到演示。课堂上输入的命令保留在另一条时间线里，可在底部的时间栏里切换。";
+        "To prepare a demonstration, run its commands in the playground, with a comment such as “# The leader dies now” for each caption. Then add “Playground, as it is now”.",
+        "要准备演示，先在“自由练习”里运行这些命令，用“# 现在杀掉 Leader”这样的注释写解说，再添加“自由练习（当前的样子）”。";
     own_notes: &'static str = "Your notes", "你的备注";
     add_notes: &'static str = "Add private notes", "添加私人备注";
     own_notes_help: &'static str = "Private notes: printed with the speaker notes, and never projected or shared", "私人备注：随讲义打印，不会出现在投影或链接里";

@@ -4,6 +4,7 @@ pub mod article;
 pub mod catalog;
 pub mod course;
 pub mod database_copy;
+pub mod demonstration;
 pub mod editor;
 pub mod grade_book;
 pub mod learn;
@@ -30,6 +31,7 @@ ui_base::sections! {
     course: Course,
     /// Strings for sessions that use a copy of a real etcd database.
     database_copy: DatabaseCopyStrings,
+    demonstration: Demonstration,
     editor: Editor,
     grade_book: GradeBook,
     learn: Learn,

@@ -76,6 +76,88 @@ const fn chinese(scene: PlaygroundScene) -> [&'static str; 2] {
     }
 }
 
+const fn english_captions(scene: PlaygroundScene) -> &'static [&'static str] {
+    match scene {
+        PlaygroundScene::Config => &[
+            "An app’s settings are one JSON value. Each put creates a revision.",
+            "All keys share the revision counter.",
+            "The app moves to another database.",
+            "This change sets the pool size to 0 by mistake.",
+        ],
+        PlaygroundScene::Discovery => &[
+            "A client watches the list of servers.",
+            "The first server registers under a lease, and keeps renewing it.",
+            "The second server registers, but never renews.",
+            "The third server registers and renews.",
+        ],
+        PlaygroundScene::Lock => &[
+            "A client asks for the lock, and gets it.",
+            "Two more clients ask. Each creates a key, and waits.",
+            "The oldest key belongs to the holder.",
+        ],
+        PlaygroundScene::PubSub => &[
+            "One client watches all news, and another only sports.",
+            "Both get a put under `/news/sports/`.",
+            "Only the first gets the weather.",
+        ],
+        PlaygroundScene::Election => &[
+            "node-a stands first, and wins.",
+            "node-b stands too, and waits.",
+            "The oldest key names the leader.",
+        ],
+        PlaygroundScene::Queue => &[
+            "Each job is a key under `/queue/`.",
+            "A worker asks for the oldest one.",
+        ],
+        PlaygroundScene::Balancing => &[
+            "Each server reports its load.",
+            "A client asks for the lowest value.",
+        ],
+        PlaygroundScene::Tutorial => &[
+            "Earlier writes bring the store to revision 19.",
+            "`hello` is written twice.",
+        ],
+    }
+}
+
+const fn chinese_captions(scene: PlaygroundScene) -> &'static [&'static str] {
+    match scene {
+        PlaygroundScene::Config => &[
+            "应用的配置是一个 JSON 值。每次 put 产生一个 revision。",
+            "所有 key 共用同一个 revision 计数。",
+            "应用换了一个数据库。",
+            "这次修改误把 pool 设成了 0。",
+        ],
+        PlaygroundScene::Discovery => &[
+            "一个客户端监听服务器列表。",
+            "第一台服务器用租约注册，并不断续约。",
+            "第二台服务器也注册了，但从不续约。",
+            "第三台服务器注册并续约。",
+        ],
+        PlaygroundScene::Lock => &[
+            "一个客户端请求锁，并得到了它。",
+            "又有两个客户端请求锁。它们各自创建一个 key，然后等待。",
+            "最早创建的 key 属于持有者。",
+        ],
+        PlaygroundScene::PubSub => &[
+            "一个客户端监听全部新闻，另一个只监听体育。",
+            "`/news/sports/` 下的写入，两个客户端都会收到。",
+            "天气只有第一个客户端会收到。",
+        ],
+        PlaygroundScene::Election => &[
+            "node-a 第一个参选，于是当选。",
+            "node-b 也参选，然后等待。",
+            "最早创建的 key 记录着谁是主节点。",
+        ],
+        PlaygroundScene::Queue => &[
+            "每个任务是 `/queue/` 下的一个 key。",
+            "worker 读取最早创建的那个。",
+        ],
+        PlaygroundScene::Balancing => &["每台服务器上报自己的负载。", "客户端读取最小的那个值。"],
+        PlaygroundScene::Tutorial => &["之前的写入让 revision 到了 19。", "`hello` 被写入两次。"],
+    }
+}
+
 ui_base::texts! {
     pub struct Scenes;
 
@@ -83,6 +165,9 @@ ui_base::texts! {
 
     /// Returns a scene's title, and the thing to try in it.
     scene: fn(PlaygroundScene) -> [&'static str; 2] = english, chinese;
+
+    /// Returns the captions of the commands that set a scene up.
+    captions: fn(PlaygroundScene) -> &'static [&'static str] = english_captions, chinese_captions;
 
     invitation: &'static str = "No keys yet. Write one at the prompt, or open a scene.", "还没有 key。在命令行写入一个，或打开一个场景。";
 

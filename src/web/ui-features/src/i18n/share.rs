@@ -54,13 +54,16 @@ ui_base::texts! {
          session as a script.",
         "浏览器禁止了剪贴板访问。请手动复制选中的链接，或把会话保存为脚本。";
 
-    /// The label of the input for a question that is shown to the link's recipients.
-    question: &'static str = "Your question", "你的问题";
-
-    /// The placeholder of the input for a question to the link's recipients.
-    question_placeholder: &'static str =
-        "Shown to recipients, e.g. “Which entry was lost?”",
-        "打开链接时显示，例如：哪个条目丢失了？";
+    /// The label of the choice of where the link opens, and the choices.
+    opens: &'static str = "The link opens", "链接打开的位置";
+    starts: [&'static str; 2] = ["From the start", "At this moment"], ["从头演示", "停在此刻"];
+    demo_note: &'static str =
+        "Anyone with the link can play this session step by step, and try their own commands.",
+        "打开链接的人可以逐步播放此会话，也可以试试自己的命令。";
+    preview: &'static str = "Preview", "预览";
+    caption_help: &'static str =
+        "To add a caption, type a comment such as `# The leader dies now`. The player stops at one that ends in a question mark.",
+        "输入 `# 现在杀掉 Leader` 这样的注释即可添加解说。播放到以问号结尾的解说时会停下来提问。";
 
     qr_code: &'static str = "QR code", "二维码";
 
@@ -218,8 +221,8 @@ ui_base::texts! {
         |problems| format!("In the URL, {}. The other settings apply.", problems.join("; ")),
         |problems| format!("URL 中的 {}。其他设置照常生效。", problems.join("；"));
     partly_replayed: fn(usize) -> String =
-        |line| format!("Shared session, replayed up to line {line}. Your own session is saved."),
-        |line| format!("分享的会话已重放到第 {line} 行之前，你的会话已保留。");
+        |line| format!("Shared session, replayed up to line {line}."),
+        |line| format!("分享的会话已重放到第 {line} 行之前。");
 
     /// The menu item and dialog title for downloading the app as a single file.
     offline: &'static str = "Save for offline use", "保存以离线使用";
@@ -259,15 +262,22 @@ ui_base::texts! {
 
     go_program: &'static str = "Go program", "Go 程序";
 
-    page: &'static str = "Printable page", "可打印页面";
+    page: &'static str = "Save as a page", "保存为网页";
+    page_note: &'static str = "for a wiki, a blog or print", "用于 wiki、博客或打印";
+    /// Takes the number of the picture, and how many there are.
+    drawing_page: fn(usize, usize) -> String =
+        |number, count| format!("Drawing picture {number} of {count}…"),
+        |number, count| format!("正在绘制第 {number} 张图，共 {count} 张…");
+    page_failed: &'static str =
+        "Couldn't draw the page's pictures. Check your connection, and try again.",
+        "无法绘制网页中的图。请检查网络后重试。";
 
     snapshot: &'static str = "Snapshot", "快照";
 
     /// The comments in the exported shell script and Go program.
     export: export::Strings = export::Strings::ENGLISH, ZH_EXPORT;
 
-    /// The text of the printable page.
-    printed: export::PageStrings = export::PageStrings::ENGLISH, ZH_PAGE;
+    page_language: export::PageLanguage = export::PageLanguage::ENGLISH, ZH_PAGE;
 }
 
 const ZH_EXPORT: export::Strings = export::Strings {
@@ -283,11 +293,8 @@ const ZH_EXPORT: export::Strings = export::Strings {
     happening: FaultEvent::chinese,
 };
 
-const ZH_PAGE: export::PageStrings = export::PageStrings {
-    language: "zh-CN",
-    title: "etcdscope 会话",
-    keys: |revision| format!("revision {revision} 时的 key"),
-    heads: ["key", "值", "创建于", "修改于", "version", "租约"],
+const ZH_PAGE: export::PageLanguage = export::PageLanguage {
+    is_chinese: true,
     line: |line: &Line| {
         let told = Language::Zh.localize_line(line, "");
         told.unwrap_or_else(|| line.text.clone())

@@ -164,8 +164,9 @@ pub(crate) async fn open_activity(host: &Host, activity: Activity) {
     }
 }
 
-fn to_restored(session: Session, opened: Opened) -> RestoredSession {
+fn to_restored(mut session: Session, opened: Opened) -> RestoredSession {
     let ((drafts, speed), summary) = (decode_state(&opened.contents), opened.summary);
+    super::stored::move_question(&drafts, &mut session);
     let mut document = Document::stored(&session, summary.id, !opened.is_owned, summary.is_work);
     if session.earlier_release().is_some()
         && let Some(script) = session.to_script()

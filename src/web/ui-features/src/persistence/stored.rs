@@ -194,3 +194,13 @@ pub(super) fn migrate_drafts() {
         }
     }
 }
+
+/// Turns the question that an earlier release kept for a session's share link into a caption.
+pub(super) fn move_question(drafts: &ui_host::host::Drafts, session: &mut session::Session) {
+    const KEY: &str = "link/question";
+    let question = drafts.borrow().get(KEY).cloned();
+    if let Some(question) = question {
+        drafts.borrow_mut().remove(KEY);
+        session::stored::question::add_as_caption(session, &question);
+    }
+}

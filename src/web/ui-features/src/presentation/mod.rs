@@ -66,8 +66,8 @@ pub fn toggle_handler(host: &Host) -> Callback<MouseEvent> {
 }
 
 /// Returns `None` unless the key is a clicker's. Some clickers send arrow keys, which count unless they
-/// would move a caret or a slider.
-pub fn clicker_direction(key: &str, target: &Element) -> Option<Direction> {
+/// would move a caret or a slider. The keys work while presenting, and in a demonstration.
+pub fn clicker_direction(host: &Host, key: &str, target: &Element) -> Option<Direction> {
     let is_empty_prompt = target
         .dyn_ref::<HtmlTextAreaElement>()
         .is_some_and(|field| field.value().is_empty());
@@ -78,7 +78,7 @@ pub fn clicker_direction(key: &str, target: &Element) -> Option<Direction> {
                 .unwrap_or(true)
     };
     let direction = match key {
-        _ if !is_on() => return None,
+        _ if !(is_on() || host.has_demonstration()) => return None,
         "PageDown" => Direction::Forward,
         "PageUp" => Direction::Backward,
         "ArrowRight" if !uses_arrows() => Direction::Forward,

@@ -20,15 +20,13 @@ const MENU_ID: &str = "export-menu";
 enum ExportFormat {
     Script,
     Program,
-    Page,
     Snapshot,
 }
 
 impl ExportFormat {
-    const ALL: [(Self, &'static str); 4] = [
+    const ALL: [(Self, &'static str); 3] = [
         (Self::Script, "session.sh"),
         (Self::Program, "main.go"),
-        (Self::Page, "session.html"),
         (Self::Snapshot, "snapshot.db"),
     ];
 
@@ -36,7 +34,6 @@ impl ExportFormat {
         match self {
             Self::Script => strings.share().shell_script,
             Self::Program => strings.share().go_program,
-            Self::Page => strings.share().page,
             Self::Snapshot => strings.share().snapshot,
         }
     }
@@ -45,7 +42,6 @@ impl ExportFormat {
         Ok(match self {
             Self::Script => export::script(session, &strings.share().export)?.into(),
             Self::Program => export::export_go_program(session, &strings.share().export)?.into(),
-            Self::Page => export::export_html_page(session, &strings.share().printed).into(),
             Self::Snapshot => export::export_snapshot(session).into(),
         })
     }
@@ -59,6 +55,7 @@ pub(super) struct ExportMenu<'a> {
     /// Receives the dialog's new status message, which is empty after a download.
     pub on_status: Callback<String>,
     pub on_make_lesson: Callback<MouseEvent>,
+    pub on_save_page: Callback<MouseEvent>,
 }
 
 impl ExportMenu<'_> {
@@ -72,6 +69,7 @@ impl ExportMenu<'_> {
             <span class="share__export">
                 <Button target={Target::Menu(MENU_ID)} onclick={anchor_menu}>{ strings.export_menu }{ icon(Glyph::Down) }</Button>
                 <Menu id={MENU_ID} label={strings.export_menu}>
+                    <MenuItem note={strings.page_note} onclick={self.on_save_page.clone()}>{ strings.page }</MenuItem>
                     <MenuItem onclick={self.copy(console_text, strings.console_copied)}>{ strings.copy_console }</MenuItem>
                     <MenuItem onclick={self.copy(SharedSession::readable_script, strings.script_copied)}>{ strings.script }</MenuItem>
                     <MenuItem target={Target::generated_file("etcdscope.txt")} note={strings.script_note} onclick={save}>{ strings.save }</MenuItem>
@@ -110,7 +108,7 @@ impl ExportMenu<'_> {
                 on_status.emit(words.language.localize(&error));
             }
         };
-        let note = (format != ExportFormat::Page).then_some(words.share().for_real_etcd);
+        let note = words.share().for_real_etcd;
         html! { <MenuItem target={Target::generated_file(file_name)} {note} {onclick}>{ format.label(words) }</MenuItem> }
     }
 

@@ -4,21 +4,23 @@
 //! in the simulation and displayed as text. It never replaces the user's own session.
 //! Whatever goes to other people is made from `Session::without_passwords`.
 
-mod class;
 mod contents;
 mod export_menu;
 mod files;
 mod offline;
+mod page;
 mod panel;
+mod qr_code;
 mod report;
 mod shared_session;
+mod start;
 mod view;
 
-pub(crate) use class::QrCodeButton;
 pub(crate) use contents::{describe_files, render_contents};
 pub use offline::ID as OFFLINE;
 pub(crate) use offline::OfflineDialog;
 pub use panel::ShareButton;
+pub(crate) use qr_code::QrCodeButton;
 pub use report::{ID as REPORT, ReportDialog};
 pub use view::{SharedLecture, SharedView};
 
@@ -33,10 +35,7 @@ use ui_base::{
     command::UiCommand,
     platform::{compression, route::Route},
 };
-use ui_host::host::{
-    Host, Session,
-    links::{self, open_link},
-};
+use ui_host::host::{Host, Session, links::open_link};
 
 /// Returns a URL that contains the active session, and its other branches if `has_all_branches` is set.
 /// Returns `None` if the app has no shareable URL.
@@ -45,12 +44,12 @@ pub async fn session_link(host: &Host, has_all_branches: bool) -> Option<String>
         true => Session::clone,
         false => Session::without_other_branches,
     });
-    link_to(&session, &links::link_question(host)).await
+    link_to(&session).await
 }
 
 /// Like [`session_link`], for all branches of any session.
-pub(crate) async fn link_to(session: &Session, question: &str) -> Option<String> {
-    let payload = session.without_passwords().link_payload(question)?;
+pub(crate) async fn link_to(session: &Session) -> Option<String> {
+    let payload = session.without_passwords().link_payload()?;
     let fragment = fragment(&compression::deflate(&payload).await?);
     Some(format!("{}#{fragment}", share_url::public_base_url()?))
 }
@@ -69,12 +68,13 @@ pub(crate) async fn decode_fragment(fragment: &str) -> Option<String> {
 
 /// Opens the session in the URL's fragment, if there is one.
 pub fn open_link_in_url(host: &Host) {
-    if let Some(fragment) = Route::current().fragment() {
-        let (host, explanation) = (host.clone(), Route::current().explanation());
+    let route = Route::current();
+    if route.fragment().is_some() {
+        let host = host.clone();
         spawn_local(async move {
             // The notice bar reports any error.
-            if matches!(open_link(&host, &fragment).await, Ok(true)) {
-                host.dispatch(UiCommand::Explain(explanation));
+            if matches!(open_link(&host, &route.to_string()).await, Ok(true)) {
+                host.dispatch(UiCommand::Explain(route.explanation()));
             }
         });
     }

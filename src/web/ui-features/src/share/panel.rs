@@ -5,11 +5,13 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{
-    class::{ClassroomOptions, QrCodeButton},
     contents::render_contents,
     export_menu::ExportMenu,
     files,
+    page::{PageJob, PageWriter},
+    qr_code::QrCodeButton,
     shared_session::SharedSession,
+    start::render_start_choice,
     view::SharedView,
 };
 use crate::{i18n::FeatureStrings as _, save_picture::PicturePreview, share_url};
@@ -25,7 +27,7 @@ use ui_base::{
     },
 };
 use ui_cluster::i18n::ClusterStrings as _;
-use ui_host::host::{Host, Session, links::link_question};
+use ui_host::host::{Host, Session, StableHost};
 
 /// The DOM ID of the dialog, which the Share button uses as its `popovertarget`.
 pub(super) const ID: &str = "share";
@@ -56,6 +58,7 @@ struct DialogState {
     status: String,
     /// Counts status updates, so that screen readers announce a repeated message again.
     status_count: u32,
+    page_job: Option<PageJob>,
 }
 
 impl DialogState {
@@ -73,6 +76,7 @@ impl DialogState {
         Self {
             status,
             status_count: self.status_count + 1,
+            page_job: None,
             ..self.clone()
         }
     }
@@ -130,12 +134,9 @@ pub(super) fn report_copy(
 
 /// Generates the link and returns the new dialog state.
 async fn create_link(host: &Host, shared: SharedSession, strings: &'static Strings) -> DialogState {
-    let link = shared
-        .link(host, &link_question(host))
-        .await
-        .unwrap_or_default();
+    let link = shared.link(host).await.unwrap_or_default();
     let (page_summary, local_page) = (strings.share().page_summary, strings.share().local_page);
-    let (is_page, url) = (shared.view.is_page(), shared.view.url());
+    let (is_page, url) = (shared.view.is_page(), shared.view.url(false));
     let summary = match &url {
         _ if !is_page => summarize_session(&shared.included, strings),
         None => local_page.to_owned(),
@@ -160,6 +161,7 @@ async fn create_link(host: &Host, shared: SharedSession, strings: &'static Strin
         link,
         summary,
         status_count: 0,
+        page_job: None,
     }
 }
 
@@ -217,6 +219,9 @@ pub fn ShareButton(props: &Props) -> Html {
                 </div>
                 <div class="share__foot">
                     if let Some(shared) = &state.shared { { render_actions(props, shared, &state) } }
+                    if let Some(job) = state.page_job.clone() {
+                        <PageWriter host={StableHost(host.clone())} words={strings} {job} on_done={make_status_setter(&state)} />
+                    }
                     <p role="status" aria-live="off">
                         { &state.status }<Announcement text={state.status.clone()} count={state.status_count} />
                     </p>
@@ -234,7 +239,7 @@ fn render_link(
     regenerate: &Callback<SharedSession>,
 ) -> Html {
     let (host, strings, link) = (&props.host, props.words, state.link.clone());
-    let field = render_link_field(host, state, strings);
+    let field = render_link_field(state, strings);
     // A puzzle does not show the user's own session.
     let picture = html! {
         if !matches!(props.view, SharedView::Page(Screen::Puzzle(_))) { <PicturePreview host={host.clone()} words={strings} dialog={ID} /> }
@@ -250,12 +255,15 @@ fn render_link(
     let is_usable = state.has_usable_link();
     let note = match share_url::is_local(&link) {
         true => strings.share().local,
+        false if shared.is_from_start => strings.share().demo_note,
         false => strings.share().link_note,
     };
     html! {
         <>
+            { render_start_choice(host, shared, regenerate, strings) }
             if is_usable { <p>{ note }</p> }
             { field }
+            if !link.is_empty() { <QrCodeButton words={strings} link={link.clone()} /> }
             <div class="share__contents">
                 { picture }
                 <div class="stack">
@@ -271,11 +279,6 @@ fn render_link(
                     }
                 </div>
             </div>
-            if !link.is_empty() {
-                <ClassroomOptions host={host.clone()} words={strings} {link}
-                    remake={make_link_refresh_callback(regenerate.clone(), shared)}
-                    writes={make_status_setter(state).reform(|()| String::new())} />
-            }
         </>
     }
 }
@@ -293,6 +296,7 @@ fn render_actions(
         words,
         on_status: make_status_setter(state),
         on_make_lesson: props.on_make_lesson.clone(),
+        on_save_page: make_page_saver(&props.host, shared, state, words),
     };
     html! {
         <>
@@ -339,13 +343,32 @@ fn make_status_setter(state: &UseStateHandle<DialogState>) -> Callback<String> {
     })
 }
 
-/// Returns a callback that regenerates the link from the same copy of the session.
-fn make_link_refresh_callback(
-    regenerate: Callback<SharedSession>,
+fn make_page_saver(
+    host: &Host,
     shared: &SharedSession,
-) -> Callback<()> {
-    let shared = shared.clone();
-    regenerate.reform(move |()| shared.clone())
+    state: &UseStateHandle<DialogState>,
+    words: &Strings,
+) -> Callback<MouseEvent> {
+    let (host, shared, state, language) = (
+        host.clone(),
+        shared.clone(),
+        state.clone(),
+        words.share().page_language,
+    );
+    Callback::from(move |_| {
+        let (host, shared, state) = (host.clone(), shared.for_page(), state.clone());
+        spawn_local(async move {
+            let link = shared.link(&host).await;
+            let job = PageJob {
+                page: export::Page::new(&shared.included, language).into(),
+                link: link.filter(|link| link.len() <= MAX_LINK_LENGTH),
+            };
+            state.set(DialogState {
+                page_job: Some(job),
+                ..state.with_status(String::new())
+            });
+        });
+    })
 }
 
 /// Returns the message about a link's length, with a warning if the link is long. Returns an empty
@@ -360,27 +383,17 @@ fn link_length_message(characters: usize, strings: &'static Strings) -> String {
     format_message(characters)
 }
 
-/// Renders the link field and its Copy button. The button regenerates the link, so that the copy
-/// includes the latest question.
-fn render_link_field(
-    host: &Host,
-    state: &UseStateHandle<DialogState>,
-    strings: &'static Strings,
-) -> Html {
-    let Some(shared) = state.shared.clone().filter(|_| state.has_usable_link()) else {
+/// Renders the link field and its Copy button.
+fn render_link_field(state: &UseStateHandle<DialogState>, strings: &'static Strings) -> Html {
+    if !state.has_usable_link() {
         return Html::default();
-    };
-    let (host, dialog) = (host.clone(), state.clone());
+    }
+    let dialog = state.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        let (host, shared, dialog) = (host.clone(), shared.clone(), dialog.clone());
-        let pending = PendingCopy::start();
+        let (dialog, pending) = (dialog.clone(), PendingCopy::start());
         spawn_local(async move {
-            let mut state = create_link(&host, shared, strings).await;
-            if state.has_usable_link() {
-                state.status = copy_link(&state, pending, strings).await;
-            }
-            state.status_count = dialog.status_count + 1;
-            dialog.set(state);
+            let status = copy_link(&dialog, pending, strings).await;
+            dialog.set(dialog.with_status(status));
         });
     });
     html! {

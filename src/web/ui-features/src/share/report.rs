@@ -63,8 +63,8 @@ fn details(link: &SessionLink) -> String {
 }
 
 async fn create_link(host: &Host, view: SharedView, words: &'static Strings) -> SessionLink {
-    let shared = SharedSession::new(host, view, String::new());
-    match shared.link(host, "").await {
+    let shared = SharedSession::new(host, view, String::new()).with_start(false);
+    match shared.link(host).await {
         Some(url) if url.len() <= MAX_LINK_LENGTH => {
             SessionLink::Included(url, shared.contents(words))
         }

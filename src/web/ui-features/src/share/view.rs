@@ -59,10 +59,14 @@ impl SharedView {
     }
 
     /// Returns the link, without the session. Returns `None` if the app has no public URL.
-    pub(super) fn url(&self) -> Option<String> {
+    pub(super) fn url(&self, is_from_start: bool) -> Option<String> {
         let route = Route::current();
         let explanation = route.explanation();
         let route = match self {
+            Self::Playground(options) if is_from_start => {
+                let route = route.without_presentation().with_playground(*options);
+                return share_url::public_url(&route.with(Param::Demo, "1"));
+            }
             // A link that names no mode has all options.
             Self::Playground(PlaygroundOptions::ALL) if explanation.is_none() => {
                 return share_url::public_base_url();

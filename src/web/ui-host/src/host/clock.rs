@@ -205,7 +205,7 @@ pub struct PlaybackClock {
     /// Whether real etcd clients are connected through `etcdscope-serve`. They run in real time, so
     /// the speed is fixed at 1×.
     pub has_external_clients: bool,
-    /// The current speed while a stage of a lesson drives the clock, or `None` otherwise.
+    /// The current speed while a stage of a lesson or a step of a demonstration drives the clock, or `None` otherwise.
     pub stage_speed: Option<Speed>,
     /// Whether the clock is slowed down for an election.
     pub is_voting: bool,

@@ -109,7 +109,9 @@ impl InactiveSession {
     }
 
     pub(super) fn is_unused_placeholder(&self) -> bool {
-        self.document.is_placeholder && self.session.inputs().len() == 0
+        self.document.is_placeholder
+            && self.session.inputs().len() == 0
+            && self.session.captions().is_empty()
     }
 
     fn unsaved(&mut self, is_closed: bool) -> UnsavedSession<'_> {
@@ -129,10 +131,16 @@ impl Host {
         self.inner.sessions.document.borrow_mut().has_own_inputs = true;
     }
 
+    /// Records that none of the active session's inputs so far is the user's own, unless they have said otherwise.
+    pub(super) fn accept_inputs_as_given(&self) {
+        self.inner.sessions.document.borrow_mut().initial_inputs = self.input_count();
+    }
+
     /// Updates the active session's document, before it is saved or left.
     pub(super) fn update_document(&self) {
         // An embed's page runs commands by itself, and a lecture plays a new session for each part.
         let is_played = browser::is_in_iframe()
+            || self.has_demonstration()
             || (browser::is_presenting()
                 && (self.read(Session::is_guided) || self.setup_input_count() > 0));
         let mut document = self.inner.sessions.document.borrow_mut();

@@ -134,6 +134,9 @@ impl Host {
         if self.is_waiting_for_dialog() {
             return self.process_input_queues();
         }
+        if self.clock().stage_speed.is_some() && self.advance_demonstration(wall, deadline) {
+            return;
+        }
         let clock = self.clock();
         if clock.stage_speed.is_some() && !self.stop_clock_if_at_limit() {
             if self.is_display_only() {

@@ -66,6 +66,7 @@ pub(super) struct TerminalState {
     pub(super) next_local_line_id: u64,
     /// The file that is open in each shell's editor.
     pub(super) edited_files: NameMap<EditedFile>,
+    pub(super) demonstration: Option<super::demonstration::OpenDemonstration>,
 }
 
 impl TerminalState {

@@ -65,7 +65,7 @@ impl Host {
             && !self.read(session::play::is_delivering_events)
     }
 
-    /// In a demonstration, a command has effects after its response: the followers learn of the commit, and the next
+    /// In the playground, a command has effects after its response: the followers learn of the commit, and the next
     /// waiter takes a lock.
     fn has_playground_traffic(&self) -> bool {
         (self.scene().is_some() || self.waits_for_typing())

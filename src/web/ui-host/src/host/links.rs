@@ -6,11 +6,15 @@ use super::{Host, OpenStatus, ReplayOutcome};
 use session::{
     link::{LinkError, packed, validate_script},
     script::{Playback, ScriptError},
+    stored,
 };
 use ui_base::{
     assets::{fetch_lesson_database, referenced_database},
     go,
-    platform::{browser, compression},
+    platform::{
+        browser, compression,
+        route::{Param, Route},
+    },
 };
 use units::{normalize_text, strip_ansi_escapes};
 
@@ -27,7 +31,7 @@ pub fn replay_percent(playback: &Playback) -> u64 {
     done.0 * 20 / total.0.max(1) * 5
 }
 
-/// Opens a link, or the text of a script, as a separate session. Returns `false` if the input
+/// Opens a link, or the text of a script, as a separate session. A link with the parameter `demo` plays from its start. Returns `false` if the input
 /// contains no session or if another link was opened in the meantime.
 ///
 /// # Errors
@@ -69,13 +73,22 @@ async fn open_link_with(
     let opened = playback.is_some();
     if let Some((playback, script)) = playback {
         let question = playback.script().selection.clone();
-        host.open_foreign_session(playback.into_session());
-        set_link_question(host, &question);
+        let mut session = playback.into_session();
+        stored::question::add_as_caption(&mut session, &question);
+        let plays =
+            !source.contains('\n') && Route::parse(source).has(Param::Demo) && !session.is_guided();
+        host.open_foreign_session(session);
         host.restore_edit_from_script(&script);
         host.restore_scene_from_script(&script);
+        if plays {
+            host.play_as_demonstration();
+        }
     }
     // A reload opens an unchanged shared session from its link again.
-    let stays_dismissed = opened && super::sessions::was_notice_dismissed_for(source);
+    let stays_dismissed = opened
+        && super::sessions::was_notice_dismissed_for(
+            &Route::parse(source).fragment().unwrap_or_default(),
+        );
     host.set_open_status(arrival);
     if stays_dismissed {
         host.dismiss_session_notice();
@@ -147,25 +160,6 @@ async fn replay_script(
             return Ok(None);
         }
         browser::sleep_ms(0).await;
-    }
-}
-
-/// The key under which the question is stored in the session's map of unsent input. The map's other
-/// keys are shell names, and no shell can have this name.
-const QUESTION_DRAFT_KEY: &str = "link/question";
-
-/// Returns the question that a teacher attached to the share link for its recipients, or an empty
-/// string if there is none.
-pub fn link_question(host: &Host) -> String {
-    let draft = host.drafts().borrow().get(QUESTION_DRAFT_KEY).cloned();
-    draft.unwrap_or_default()
-}
-
-/// Attaches a question to the link. Ignores text with control characters, which would not fit on
-/// one line.
-pub fn set_link_question(host: &Host, text: &str) {
-    if !text.contains(char::is_control) && text != link_question(host) {
-        *host.drafts().borrow_mut().entry(QUESTION_DRAFT_KEY) = text.to_owned();
     }
 }
 

@@ -91,10 +91,13 @@ impl Host {
                 && !session.is_guided()
                 && !session.world().config().kubeadm
         };
-        self.keeps_prompt_free()
-            && (!self.is_foreign_session() || self.origin() == super::SessionOrigin::CustomSettings)
-            && self.is_untouched()
-            && self.read(is_new)
+        let is_own =
+            !self.is_foreign_session() || self.origin() == super::SessionOrigin::CustomSettings;
+        let is_undecided = match self.has_demonstration() {
+            true => self.input_count() == 0,
+            false => is_own && self.is_untouched(),
+        };
+        self.keeps_prompt_free() && is_undecided && self.read(is_new)
     }
 
     /// Records the playground's default of all members, if the user's first command is about to run.

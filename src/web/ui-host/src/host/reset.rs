@@ -8,8 +8,8 @@ use playground_logic::scene::PlaygroundScene;
 const PREVIOUS_KEY: &str = "previous";
 /// The panel state with the key of the session that an undo has left, and this one's number of inputs then.
 const UNDONE_KEY: &str = "undone";
-/// The panel state with the scene's name, and the number of inputs that set it up. A prepared cluster has
-/// an empty name.
+/// The panel state with the scene's name, and the number of inputs that set it up. A prepared cluster and a
+/// demonstration have an empty name.
 pub(super) const SCENE_KEY: &str = "scene";
 /// Starts the line with that state in a link's script. Older versions read it as a comment.
 const SCRIPT_PREFIX: &str = "#scene ";
@@ -25,7 +25,7 @@ impl Host {
     /// Switches to a new cluster on which the scene's commands have run. Its clock is
     /// paused, so that no lease expires while the user reads.
     pub fn open_scene(&self, scene: PlaygroundScene, config: sim::Config) {
-        match scene.build(config) {
+        match scene.build(config, &[]) {
             Ok(session) => self.start_over(session),
             Err(error) => return self.report_rejected_action(error),
         }
@@ -94,13 +94,18 @@ impl Host {
     /// Whether the session has no inputs but those of its scene, if any.
     pub(super) fn is_untouched(&self) -> bool {
         self.input_count() == self.setup_input_count()
-            && self.read(|session| session.branch_names().len()) == 1
+            && self.read(|session| session.branch_names().len() == 1)
     }
 
-    fn start_over(&self, session: Session) {
+    fn is_blank(&self) -> bool {
+        self.is_untouched() && self.read(|session| session.captions().is_empty())
+    }
+
+    pub(super) fn start_over(&self, session: Session) {
         let programs = self.program_drafts();
-        let is_prepared = self.scene().is_none() && self.setup_input_count() > 0;
-        if self.is_untouched() && !self.is_foreign_session() && !is_prepared {
+        let is_prepared =
+            self.has_demonstration() || self.scene().is_none() && self.setup_input_count() > 0;
+        if self.is_blank() && !self.is_foreign_session() && !is_prepared {
             let (previous, replaced) = (
                 self.panel_state(PREVIOUS_KEY),
                 self.scene().map_or("", PlaygroundScene::name),
@@ -118,10 +123,26 @@ impl Host {
 
     /// Whether the last thing that the user did here was to start over or to open a scene.
     pub fn has_just_started_over(&self) -> bool {
-        let had_start = self.scene().is_some()
-            || !self.panel_state(REPLACED_KEY).is_empty()
-            || self.is_inactive(&self.panel_state(PREVIOUS_KEY));
-        had_start && self.is_untouched() && !self.read(Session::is_in_past)
+        (self.scene().is_some() || self.has_previous_session())
+            && self.is_blank()
+            && !self.read(Session::is_in_past)
+            && !self.has_demonstration()
+    }
+
+    fn has_previous_session(&self) -> bool {
+        !self.panel_state(REPLACED_KEY).is_empty()
+            || self.is_inactive(&self.panel_state(PREVIOUS_KEY))
+    }
+
+    /// Closes the active session, and returns to the one that it started over from. Returns whether there is one.
+    pub(super) fn return_to_previous_session(&self) -> bool {
+        let (key, has_previous) = (self.session_key(), self.has_previous_session());
+        if has_previous {
+            self.undo_start();
+            self.forget_undone_start();
+            self.close_inactive_sessions(&|other| other.session_key() == key);
+        }
+        has_previous
     }
 
     /// Whether the last command is one of the scene's, which Undo leaves alone.
@@ -149,7 +170,7 @@ impl Host {
                 || {
                     Some(
                         scene
-                            .build(config.clone())
+                            .build(config.clone(), &[])
                             .unwrap_or_else(|_| Session::with_ready_cluster(config)),
                     )
                 },

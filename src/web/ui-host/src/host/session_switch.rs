@@ -112,16 +112,23 @@ impl Host {
         self.request_frame();
     }
 
-    /// Returns a copy of the user's playground, even while another session is active.
+    /// Returns a copy of the user's playground, even while another session is active. Of a demonstration, it is the whole recording.
     pub fn playground_session(&self) -> Option<Session> {
-        let copy = |session: &Session, origin| {
+        let copy = |session: &Session, terminal: &TerminalState, origin| {
+            let recorded = terminal
+                .demonstration
+                .as_ref()
+                .map(|open| open.recording.recorded());
+            let session = recorded.unwrap_or(session);
             let is_playground = !matches!(origin, SessionOrigin::Tour | SessionOrigin::Sheet);
             (is_playground && !session.is_guided()).then(|| session.clone())
         };
         let inactive = self.inner.sessions.inactive.borrow();
         let mut latest_first = inactive.iter().rev();
-        self.read(|session| copy(session, self.origin()))
-            .or_else(|| latest_first.find_map(|other| copy(&other.session, other.origin())))
+        self.read(|session| copy(session, &self.inner.typed.borrow(), self.origin()))
+            .or_else(|| {
+                latest_first.find_map(|other| copy(&other.session, &other.terminal, other.origin()))
+            })
     }
 
     /// Returns an ID that changes whenever a different session becomes active. Components use it to

@@ -205,6 +205,18 @@ impl Host {
         origins.rfind(|origin| origin.is_foreign() != self.is_foreign_session())
     }
 
+    /// Whether the user had done anything of their own when the active session was opened.
+    pub fn has_own_session(&self) -> bool {
+        let inactive = self.inner.sessions.inactive.borrow();
+        let is_used = |other: &&InactiveSession| {
+            other.session.inputs().len() > 0 || other.document.has_own_inputs
+        };
+        inactive
+            .iter()
+            .filter(is_used)
+            .any(|other| !other.origin().is_foreign())
+    }
+
     /// Switches to a session that is not the user's own, such as one from a shared link. That
     /// session starts paused. The user's own session stays open, and so does an earlier one of this kind
     /// that they have added to.

@@ -2,7 +2,7 @@
 //! settled, and only idle time stands still. While it is *Stepping*, nothing here applies.
 
 use super::{Host, Input, LessonRun, PlaybackClock, Session, clock::Settling};
-use session::view::{ElectionOutlook, MemberCondition, Shell, ShellState, Traffic};
+use session::view::{Shell, ShellState};
 use sim::Fault;
 use ui_base::platform::route::{Param, Route};
 use units::Micros;
@@ -122,17 +122,6 @@ impl Host {
         now >= settling.not_before
             && !is_node_converging
             && !session.shells().iter().any(is_awaited)
-            && (is_overdue || is_cluster_at_rest(&session))
+            && (is_overdue || session.is_cluster_at_rest())
     }
-}
-
-fn is_cluster_at_rest(session: &Session) -> bool {
-    let health = session.health();
-    let mut troubles = health.troubles.iter();
-    matches!(
-        health.election,
-        ElectionOutlook::None | ElectionOutlook::Idle
-    ) && !(health.quorum && troubles.any(|trouble| trouble.what == MemberCondition::Behind))
-        && session.traffic() == Traffic::Quiet
-        && !session::play::is_delivering_events(session)
 }

@@ -10,6 +10,7 @@ impl Host {
         !self.serves_external_clients()
             && !self.read(Session::is_guided)
             && (self.has_just_started_over()
+                || self.read(play::ends_with_caption)
                 || (self.read(play::can_undo) && !self.is_last_command_of_scene()))
     }
 
@@ -18,7 +19,7 @@ impl Host {
             && (self.read(play::can_redo) || self.undone_start().is_some())
     }
 
-    /// Takes back the last command, fault or stop, or else the switch to this cluster. Returns whether there was one.
+    /// Takes back the last command, fault, stop or caption, or else the switch to this cluster. Returns whether there was one.
     pub fn undo(&self) -> bool {
         if self.can_undo() && self.has_just_started_over() {
             self.undo_start();

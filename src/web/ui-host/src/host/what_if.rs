@@ -54,13 +54,14 @@ impl Host {
         }
     }
 
-    /// Continues from the end of a replay, on a new branch.
+    /// Continues from the end of a replay, on a new branch. `heading` says what the comparison has found.
     ///
     /// # Errors
     /// As [`Session::adopt_branch`].
-    pub fn keep_replay(&self, replay: &Session, name: &str) -> Result<(), Refusal> {
+    pub fn keep_replay(&self, replay: &Session, name: &str, heading: &str) -> Result<(), Refusal> {
         let was_past = self.read(Session::is_in_past);
         self.inner.session.borrow_mut().adopt_branch(replay, name)?;
+        self.inner.session.borrow_mut().mark_as_comparison(heading);
         self.discard_queued_commands();
         self.begin_navigation();
         self.set_clock(PlaybackClock::forget_history);

@@ -46,6 +46,8 @@ pub enum Place {
     Picture,
     Cluster,
     TimeBar,
+    /// A demonstration's caption and buttons, in place of the toolbar and the time bar.
+    Player,
     /// *Why?* or *What if…*.
     Explanation,
     /// The gap between two places, which the user can drag.
@@ -79,6 +81,7 @@ impl Place {
             Self::Picture => Size::new(240, 120),
             Self::Cluster => Size::new(440, 170),
             Self::TimeBar => Size::new(320, 44),
+            Self::Player => Size::new(320, 56),
             Self::Explanation => Size::new(240, 200),
             Self::Seam(_) => Size::new(GAP, GAP),
             Self::Guide | Self::Transcript => Size::new(240, 72),
@@ -100,6 +103,7 @@ impl Place {
             Self::Picture => "picture",
             Self::Cluster => "cluster",
             Self::TimeBar => "time",
+            Self::Player => "player",
             Self::Explanation => "explanation",
             Self::Seam(Splitter::Console | Splitter::Editor) => "column-seam",
             Self::Seam(Splitter::Store) => "row-seam",

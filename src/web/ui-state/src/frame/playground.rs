@@ -2,6 +2,7 @@
 //!
 //! A wide window has the console on the left, and the tabs, their picture, the cluster and the time bar on the
 //! right. A narrow one has the pictures above the console. If two pictures do not fit, the cluster becomes a tab.
+//! A demonstration's player lies below all of them.
 
 use super::{
     Area, Frame, GAP, Place, Sheet, Size,
@@ -16,6 +17,10 @@ use crate::{
 /// The width from which the right column has room for all of the time bar's controls.
 const ROOMY_TIME_BAR_WIDTH: i32 = 560;
 
+/// The height of a player that has its caption above its buttons, and the window width up to which it does.
+const STACKED_PLAYER_HEIGHT: i32 = 108;
+const STACKED_PLAYER_WIDTH: i32 = 751;
+
 /// What the playground has open.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Contents {
@@ -25,6 +30,21 @@ pub struct Contents {
     /// Whether the inspector has more to show than a lowered sheet holds, as it has for a key or a member.
     pub is_inspector_long: bool,
     pub has_explanation: bool,
+    pub has_player: bool,
+}
+
+impl Contents {
+    /// Returns the height of the toolbar or the time bar. The player replaces both.
+    const fn bar_height(self, bar: Place) -> i32 {
+        if self.has_player { 0 } else { height_of(bar) }
+    }
+
+    /// Returns the least height of what a single column has below its pictures.
+    const fn lower_height(self) -> i32 {
+        self.bar_height(Place::TimeBar)
+            + self.bar_height(Place::Toolbar)
+            + height_of(Place::Console)
+    }
 }
 
 pub(super) fn arrange(contents: Contents, window: Size) -> Frame {
@@ -33,19 +53,33 @@ pub(super) fn arrange(contents: Contents, window: Size) -> Frame {
     let has_two_columns = width >= LAPTOP_WIDTH
         || (width >= TWO_COLUMNS_WIDTH && width > height)
         || (width >= TABLET_WIDTH && contents.has_editor);
-    let least_height = match (typing, contents.layout.alone) {
-        (Some(_), _) => 0,
-        (None, None) if !has_two_columns => PICTURE_HEIGHT + LOWER_HEIGHT,
-        (None, _) => PICTURE_HEIGHT + height_of(Place::TimeBar),
+    let player_height = match width {
+        _ if !contents.has_player || typing.is_some() => 0,
+        ..=STACKED_PLAYER_WIDTH => STACKED_PLAYER_HEIGHT,
+        _ => height_of(Place::Player) + GAP,
     };
+    let least_height = player_height
+        + match (typing, contents.layout.alone) {
+            (Some(_), _) => 0,
+            (None, None) if !has_two_columns => PICTURE_HEIGHT + contents.lower_height(),
+            (None, _) => PICTURE_HEIGHT + height_of(Place::TimeBar),
+        };
     let mut arranger = Arranger::new(contents, window, typing.is_some(), least_height);
     (arranger.frame.tab, arranger.frame.has_cluster_tab) = (contents.layout.tab, true);
+    let mut whole = Area::WHOLE;
+    if player_height > 0 {
+        let mut player = whole.take_bottom(player_height);
+        if arranger.frame.margin > 0 {
+            player.take_top(GAP);
+        }
+        arranger.put(Place::Player, player);
+    }
     match (typing, contents.layout.alone) {
         (Some(Typing::Code), _) => arranger.put(Place::Editor, Area::WHOLE),
         (Some(Typing::Command), _) => arranger.above_keyboard(has_two_columns),
-        (None, Some(alone)) => arranger.alone(alone, has_two_columns),
-        (None, None) if has_two_columns => arranger.two_columns(),
-        (None, None) => arranger.one_column(),
+        (None, Some(alone)) => arranger.alone(whole, alone, has_two_columns),
+        (None, None) if has_two_columns => arranger.two_columns(whole),
+        (None, None) => arranger.one_column(&whole),
     }
     arranger.frame
 }
@@ -53,11 +87,14 @@ pub(super) fn arrange(contents: Contents, window: Size) -> Frame {
 /// The least height of the tabs with their picture.
 const PICTURE_HEIGHT: i32 = height_of(Place::Tabs) + height_of(Place::Picture);
 
-/// The least height of what a single column has below its pictures.
-const LOWER_HEIGHT: i32 =
-    height_of(Place::TimeBar) + height_of(Place::Toolbar) + height_of(Place::Console);
-
 impl Arranger<Contents> {
+    /// Takes the toolbar or the time bar off an area, unless the player replaces it.
+    fn put_bar(&mut self, bar: Place, area: &mut Area, take: fn(&mut Area, i32) -> Area) {
+        if !self.contents.has_player {
+            self.put(bar, take(area, height_of(bar)));
+        }
+    }
+
     fn selected_picture(&mut self, area: Area) {
         match self.frame.tab {
             PictureTab::Cluster => self.put(Place::Cluster, area),
@@ -83,20 +120,21 @@ impl Arranger<Contents> {
         self.selected_picture(area);
     }
 
-    fn two_columns(&mut self) {
+    fn two_columns(&mut self, mut whole: Area) {
         let Contents {
             layout, has_editor, ..
         } = self.contents;
-        let (mut whole, left_width) = (Area::WHOLE, width_of(Place::Console));
+        let left_width = width_of(Place::Console);
         let (right_width, bar) = (
             self.size.width - left_width - GAP,
-            height_of(Place::TimeBar),
+            self.contents.bar_height(Place::TimeBar),
         );
         let has_cluster = right_width >= width_of(Place::Cluster)
-            && self.size.height >= PICTURE_HEIGHT + GAP + height_of(Place::Cluster) + bar;
+            && self.size_of(&whole).height
+                >= PICTURE_HEIGHT + GAP + height_of(Place::Cluster) + bar;
         let has_wide_bar = right_width < ROOMY_TIME_BAR_WIDTH;
         if has_wide_bar {
-            self.put(Place::TimeBar, whole.take_bottom(bar));
+            self.put_bar(Place::TimeBar, &mut whole, Area::take_bottom);
         }
         let widest = match (has_cluster, has_wide_bar) {
             (true, _) => Place::Cluster,
@@ -113,11 +151,11 @@ impl Arranger<Contents> {
 
         let mut pictures = right.clone();
         if !has_wide_bar {
-            self.put(Place::TimeBar, pictures.take_bottom(bar));
+            self.put_bar(Place::TimeBar, &mut pictures, Area::take_bottom);
         }
         self.pictures(pictures.clone(), has_cluster.then_some(480));
 
-        self.put(Place::Toolbar, left.take_top(height_of(Place::Toolbar)));
+        self.put_bar(Place::Toolbar, &mut left, Area::take_top);
         let (upper, share) = match (has_editor, self.contents.has_inspector) {
             (true, false) => (Some(Place::Editor), 800),
             (true, true) => (Some(Place::Inspector), 800),
@@ -155,25 +193,28 @@ impl Arranger<Contents> {
         }
     }
 
-    fn one_column(&mut self) {
+    fn one_column(&mut self, whole: &Area) {
+        let lower_height = self.contents.lower_height();
         let both = PICTURE_HEIGHT + GAP + height_of(Place::Cluster);
-        let has_cluster = self.frame.margin > 0 && self.size.height >= both + LOWER_HEIGHT;
+        let has_cluster =
+            self.frame.margin > 0 && self.size_of(whole).height >= both + lower_height;
         let (share, upper_height) = match has_cluster {
             true => (620, both),
+            false if self.contents.has_player => (580, PICTURE_HEIGHT),
             false => (480, PICTURE_HEIGHT),
         };
-        let divider = Divider::fixed(share, [upper_height, LOWER_HEIGHT]).without_gap();
-        let [upper, _, mut lower] = Area::WHOLE.divide_rows(divider);
+        let divider = Divider::fixed(share, [upper_height, lower_height]).without_gap();
+        let [upper, _, mut lower] = whole.divide_rows(divider);
         self.pictures(upper, has_cluster.then_some(340));
-        self.put(Place::TimeBar, lower.take_top(height_of(Place::TimeBar)));
+        self.put_bar(Place::TimeBar, &mut lower, Area::take_top);
         let mut console = lower.clone();
-        self.put(Place::Toolbar, console.take_top(height_of(Place::Toolbar)));
+        self.put_bar(Place::Toolbar, &mut console, Area::take_top);
         self.put(Place::Console, console);
 
         if self.contents.has_explanation {
             self.sheet(Place::Explanation, lower, true);
         } else if self.contents.has_editor && !self.contents.layout.shows_result {
-            self.cover(Place::Editor, Area::WHOLE);
+            self.cover(Place::Editor, whole.clone());
         } else if self.contents.has_inspector {
             // The inspector's buttons put their commands at the prompt.
             let prompt = lower.take_bottom(height_of(Place::Console));
@@ -211,9 +252,8 @@ impl Arranger<Contents> {
         self.put(Place::Console, console);
     }
 
-    fn alone(&mut self, alone: Alone, has_two_columns: bool) {
-        let mut area = Area::WHOLE;
-        self.put(Place::TimeBar, area.take_bottom(height_of(Place::TimeBar)));
+    fn alone(&mut self, mut area: Area, alone: Alone, has_two_columns: bool) {
+        self.put_bar(Place::TimeBar, &mut area, Area::take_bottom);
         if self.contents.has_explanation {
             return self.put(Place::Explanation, area);
         }
@@ -221,7 +261,7 @@ impl Arranger<Contents> {
         match alone {
             Alone::Editor => self.put(Place::Editor, area),
             Alone::Console => {
-                self.put(Place::Toolbar, area.take_top(height_of(Place::Toolbar)));
+                self.put_bar(Place::Toolbar, &mut area, Area::take_top);
                 match has_inspector && self.has_room_for(&area, Place::Inspector, Place::Console) {
                     true => self.stack(&area, 500, Place::Inspector, Place::Console),
                     false => self.put(Place::Console, area),

@@ -61,7 +61,11 @@ fn render_keep_button(
             .filter(|character| *character != '`')
             .take(NAME_CHARS_MAX)
             .collect();
-        match host.keep_replay(replay.session(), &name) {
+        let heading = replay.comparison().map(|comparison| {
+            let speech = comparison.names.speech(speech);
+            Vec::from_iter(comparison.effects.iter().map(|effect| effect.say(speech))).join(" ")
+        });
+        match host.keep_replay(replay.session(), &name, &heading.unwrap_or_default()) {
             Ok(()) => focus::focus_prompt(),
             Err(refusal) => on_error.emit(refusal.say(speech)),
         }

@@ -32,6 +32,12 @@ ui_base::texts! {
     replay: &'static str = "Replay from here", "从这里重放";
     undo: &'static str = "Undo this and later", "撤销此条及之后";
     undo_paste: &'static str = "Undo the whole paste and later", "撤销整段粘贴及之后";
+    caption: &'static str = "Caption", "解说";
+    add_caption: &'static str = "Add a caption", "添加解说";
+    change_caption: &'static str = "Change this caption", "修改这条解说";
+    caption_help: &'static str = "What happens next? End with “?” to ask.", "接下来会发生什么？以问号结尾即为提问。";
+    save_caption: &'static str = "Save", "保存";
+    remove_caption: &'static str = "Remove", "删除";
     retry: &'static str = "Retry", "重试";
 
     placeholder: &'static str = "Type any etcdctl command", "输入任意 etcdctl 命令";

@@ -17,6 +17,7 @@ use super::{
     welcome::suggested_first_command,
 };
 use crate::i18n::TerminalStrings as _;
+use session::Caption;
 use session::view::{ShellKind, ShellState};
 use shell::grammar;
 use ui_base::{
@@ -26,6 +27,7 @@ use ui_base::{
         keys::{IME_KEY, key_name},
     },
 };
+use ui_host::host::CaptionTarget;
 use ui_host::host::Input;
 
 /// The prompt state that its event handlers share.
@@ -457,6 +459,10 @@ impl PromptEvents {
                 .collect()
         };
         let host = &self.props.host;
+        let is_command = self.props.state == ShellState::Reading || !host.allows_captions();
+        if let Some(caption) = Caption::text_in(text).filter(|_| !is_command) {
+            return self.add_caption(caption, &lines);
+        }
         let asks_first = !self.props.past && host.read(session::Session::is_in_past);
         let shell = match lines.is_empty() || asks_first {
             true => self.props.shell.clone(),
@@ -476,6 +482,22 @@ impl PromptEvents {
             Some((line, text)) => host.print_local_response(&shell, line, text),
             None if asks_first => host.run_or_defer(&shell, lines),
             None => host.type_lines(&shell, lines),
+        }
+    }
+
+    fn add_caption(&self, caption: &str, lines: &[String]) {
+        let Props {
+            host,
+            shell,
+            memory,
+            ..
+        } = &self.props;
+        memory.borrow_mut().set_draft(shell, String::new());
+        memory.borrow_mut().record_submission(shell, lines);
+        self.props.on_enter.emit(());
+        if let Err(refusal) = host.write_caption(CaptionTarget::Here, caption) {
+            host.report_rejected_action(refusal);
+            self.set_text(&lines.concat(), "");
         }
     }
 

@@ -25,6 +25,9 @@ const MAX_HEIGHTS = { why: 2400, request: 2400 };
 const HEIGHTS = { cluster: 320, heap: 440, log: 288, majorities: 280, program: 340, storage: 240 };
 const MIN_HEIGHT = 150;
 
+/** Keeps the IDs in the pictures of a saved page apart. */
+let momentPictures = 0;
+
 /** Waits until the app has measured its pictures and rendered them again. */
 export async function rendered() {
   for (let frames = 0; frames < 2; frames += 1) await new Promise(requestAnimationFrame);
@@ -160,6 +163,23 @@ export async function capturePicture(element, kind, id) {
   }
   element.removeAttribute("style");
   return picture;
+}
+
+/**
+ * Converts the pictures of one moment of a saved page, in the light theme (ui-features/src/share/page.rs).
+ * @param {HTMLElement} studio
+ */
+export async function captureMoment(studio) {
+  const markup = [];
+  await rendered();
+  for (const picture of /** @type {HTMLElement[]} */ ([...studio.children])) {
+    await resize(picture, picture.dataset.picture ?? "", WIDTHS.wide);
+    const svg = inBothThemes(() => toSvg(picture, { idPrefix: `moment-${(momentPictures += 1)}-` })).light;
+    svg.setAttribute("role", "img");
+    svg.setAttribute("aria-label", describe(picture));
+    markup.push(svg.outerHTML);
+  }
+  return markup.join("");
 }
 
 /** Converts everything that an iframe shows, so that a block can keep it. */

@@ -4,6 +4,7 @@
 use gloo::events::EventListener;
 use yew::prelude::*;
 
+use super::learn::player::Player;
 use ui_base::platform::{
     announce, browser,
     route::{Param, Route, Screen},
@@ -61,12 +62,18 @@ pub(super) fn render_pictures(pane: &PanelProps) -> Option<Html> {
         _ => return None,
     };
     let has_failed = matches!(pane.host.open_status(), OpenStatus::Failed(..));
-    Some(html! {
+    let pictures = html! {
         <main class="pictures-only" data-failed={has_failed.then_some("true")}>
             { announce::render_aria_live_regions() }
             if has_failed { { render_link_notice(&pane.host, pane.words) } }
             if has_cluster { <ClusterPicture pane={pane.clone()} staging={None::<LessonOptions>} /> }
             if has_store { <Store pane={pane.clone()} /> }
         </main>
+    };
+    Some(match pane.host.has_demonstration() {
+        true => {
+            html! { <div class="demonstration-frame">{ pictures }<div><Player ..pane.clone() /></div></div> }
+        }
+        false => pictures,
     })
 }

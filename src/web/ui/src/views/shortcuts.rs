@@ -105,7 +105,7 @@ fn handle_global_keydown(
         return navigation::focus_adjacent_region(&document, event.shift_key());
     }
     let target = event.target()?.dyn_into::<Element>().ok()?;
-    if presentation::clicker_direction(&key, &target)
+    if presentation::clicker_direction(host, &key, &target)
         .is_some_and(|direction| lecture::press_clicker(host, direction))
     {
         return Some(());

@@ -210,7 +210,7 @@ fn seek_and_hash(session: &mut Session, branch: &str, seek: Seek) -> Result<u64,
 
 /// Runs the random session for `seed`. With `step_rng`, time advances in random small steps, which
 /// must not affect the result.
-fn run_random_session(seed: u64, nodes: Option<u32>, mut step_rng: Option<Rng>) -> Session {
+pub fn run_random_session(seed: u64, nodes: Option<u32>, mut step_rng: Option<Rng>) -> Session {
     let mut inputs = Inputs {
         rng: Rng::new(seed ^ 0x0b5e_55ed),
         of_traps: false,

@@ -2,7 +2,9 @@
 
 use super::waits::Wait;
 use crate::model::ParsedCommand;
-use crate::{ALL_MEMBERS, FIRST_SHELL, Input, Session, commands::format_fault, time::LeaseEvent};
+use crate::{
+    ALL_MEMBERS, Caption, FIRST_SHELL, Input, Session, commands::format_fault, time::LeaseEvent,
+};
 use lesson::{LEASE, LessonLine};
 use units::Micros;
 
@@ -13,6 +15,7 @@ pub(super) enum RecordedInput {
     /// The member that led at this point. On the lesson's cluster, another one may have won.
     Leader(String),
     Wait(Wait),
+    Caption(Caption),
 }
 
 fn command(shell: &str, text: String) -> RecordedInput {
@@ -30,7 +33,14 @@ pub(super) fn recorded_inputs(session: &Session) -> Vec<RecordedInput> {
     let entries: Vec<_> = indexes.filter_map(|index| branch.input_at(index)).collect();
     let (mut inputs, mut endpoints) = (Vec::new(), Vec::<(&str, &str)>::new());
     let mut used_shells: Vec<&str> = Vec::new();
+    let captions = session.captions().iter();
+    let mut captions = captions
+        .take_while(|caption| caption.at <= session.position())
+        .cloned()
+        .peekable();
     for (index, entry) in entries.iter().enumerate() {
+        let is_due = |caption: &Caption| caption.at.inputs <= branch.discarded_inputs + index;
+        inputs.extend(std::iter::from_fn(|| captions.next_if(is_due)).map(RecordedInput::Caption));
         if index == super::MAX_INPUTS {
             let rest = format!("everything after the first {index} inputs");
             inputs.push(RecordedInput::Unsupported(rest));
@@ -107,6 +117,7 @@ pub(super) fn recorded_inputs(session: &Session) -> Vec<RecordedInput> {
         inputs.push(RecordedInput::Wait(Wait::new(session, time, next)));
         inputs.extend(last_leader_elected(session, time, until).map(RecordedInput::Leader));
     }
+    inputs.extend(captions.map(RecordedInput::Caption));
     inputs
 }
 

@@ -1,7 +1,7 @@
 //! Drafts a lesson file from the commands in a session.
 //!
 //! The commands are played again on the cluster that the lesson will have. Each command that has a
-//! visible effect ends a step, and that effect becomes the step's `expect` line.
+//! visible effect ends a step, and that effect becomes the step's `expect` line. The captions become the steps' texts.
 
 mod commands;
 mod effects;
@@ -9,7 +9,7 @@ mod waits;
 
 use super::preview::TranscriptMarks;
 use crate::{
-    Input, Session, play, script,
+    Caption, Input, Session, play, script,
     view::{LineKind, ShellState},
 };
 use commands::{RecordedInput, first_leader, recorded_inputs};
@@ -41,6 +41,8 @@ struct DraftedCommand {
     title: String,
     /// The last line that the command printed.
     last_output: Option<String>,
+    /// A caption takes the place of a command.
+    caption: Option<Caption>,
 }
 
 /// The lesson's cluster as the validator opens it, and as the app does. Their member and lease IDs
@@ -131,6 +133,10 @@ impl Session {
         while let Some(input) = inputs.next() {
             commands.push(match input {
                 RecordedInput::Unsupported(what) => left_out(&what, in_chinese),
+                RecordedInput::Caption(caption) => DraftedCommand {
+                    caption: Some(caption),
+                    ..DraftedCommand::default()
+                },
                 RecordedInput::Wait(wait) => {
                     for text in pacer.sleeps(&rehearsal.0[0], wait).take(MAX_SLEEPS) {
                         let sleep = LessonLine {
@@ -293,7 +299,18 @@ fn rehearse(
             .join(" ")
             .replace('`', "'"),
         last_output,
+        caption: None,
     })
+}
+
+/// Returns a line for each caption among the commands.
+fn caption_lines(keyword: &str, commands: &[DraftedCommand]) -> String {
+    let captions = commands
+        .iter()
+        .filter_map(|command| command.caption.as_ref());
+    let line =
+        |caption: &Caption| format!("{keyword} {}\n", lesson::escape_placeholders(&caption.text));
+    captions.map(line).collect()
 }
 
 /// Groups the commands into steps, and writes the lesson file.
@@ -325,7 +342,11 @@ fn write_lesson(lesson: &Lesson, commands: &[DraftedCommand], in_chinese: bool) 
     let steps_start = text.len();
     for step in commands[..=last].split_inclusive(has_effect) {
         let main = step.last()?;
-        text += &format!("\nstep\ntitle `{}`\n# say {say}\n", main.title);
+        text += &format!("\nstep\ntitle `{}`\n", main.title);
+        match caption_lines("say", step) {
+            lines if lines.is_empty() => text += &format!("# say {say}\n"),
+            lines => text += &lines,
+        }
         if let Some(output) = &main.last_output {
             text += &format!("# ask {ask}\n# choice {output}\n# choice {wrong_answer}\n");
         }
@@ -336,6 +357,7 @@ fn write_lesson(lesson: &Lesson, commands: &[DraftedCommand], in_chinese: bool) 
                 .map(|(line, _)| format!("expect {line}\n")),
         );
     }
+    text += &caption_lines("then", &commands[last + 1..]);
     text.extend(
         commands[last + 1..]
             .iter()

@@ -2,13 +2,15 @@
 
 mod adapt;
 
+use std::sync::Arc;
+
 use super::{
     BranchPosition, EarlierRelease, Fork, Playhead, Script, ScriptBranch, ScriptError,
     ScriptErrorKind, ScriptInput, ScriptTime,
     read::{self, ParsedScript},
 };
 use crate::{
-    Navigation, Refusal, Seek, Session, SkippedInput, Stamp,
+    Navigation, Position, Refusal, Seek, Session, SkippedInput, Stamp,
     scene::Scene,
     stored::lease_ids::LeaseIdGuesses,
     time::{Replay, Stop},
@@ -175,11 +177,27 @@ impl Playback {
             if let Some(refusal) = self.refusal.take() {
                 return Err(self.error_on_current_line(refusal));
             }
+            self.restore_remarks()?;
             if self.branch + 1 == self.script.branches.len() {
                 return self.restore_playhead().map(|()| true);
             }
             self.start_next_branch()?;
         }
+    }
+
+    /// Gives the branch that has just been replayed its captions, and its heading if it is a comparison.
+    fn restore_remarks(&mut self) -> Result<(), ScriptError> {
+        let recorded = &self.script.branches[self.branch];
+        self.session.branches[self.branch].comparison = recorded.comparison.clone();
+        let recorded = recorded.captions.clone();
+        self.session.branches[self.branch].captions = Arc::default();
+        for (at, text) in recorded {
+            let at = self.locate_recorded(self.branch, at)?;
+            self.session.seek_to_end();
+            let added = self.session.add_caption(at, &text);
+            added.map_err(|refusal| self.error_on_current_line(refusal))?;
+        }
+        Ok(())
     }
 
     /// Seeks to the next branch's fork point and creates that branch.
@@ -220,13 +238,22 @@ impl Playback {
     ) -> Result<(), ScriptError> {
         let name = self.script.branches[branch].name.clone();
         self.navigate(Navigation::Switch { name })?;
-        let Some(BranchPosition { inputs, place }) = at else {
+        let Some(at) = at else {
             return Ok(());
         };
+        let position = self.locate_recorded(branch, at)?;
+        self.navigate(Navigation::Seek(Seek::At(position)))
+    }
+
+    /// Finds a position of the script in the current branch, whose index is `branch`.
+    fn locate_recorded(
+        &mut self,
+        branch: usize,
+        BranchPosition { inputs, place }: BranchPosition,
+    ) -> Result<Position, ScriptError> {
         let skipped = self.skipped_indexes[branch].iter();
         let inputs = inputs - skipped.filter(|index| **index < inputs).count();
-        let position = self.locate(inputs, place)?;
-        self.navigate(Navigation::Seek(Seek::At(position)))
+        self.locate(inputs, place)
     }
 
     fn navigate(&mut self, navigation: Navigation) -> Result<(), ScriptError> {

@@ -43,6 +43,7 @@ params! {
     Scene "scene" Page "learn",
     Options "options" Page "learn",
     Why "why" Page "",
+    Demo "demo" Page "",
     Puzzle "puzzle" Page "learn",
     Moves "moves" Page "",
     Fix "fix" Page "",

@@ -50,7 +50,7 @@ pub(super) enum SearchResult {
 impl SearchCorpus {
     async fn fetch() -> Option<Self> {
         Some(Self {
-            index: assets::fetch_text("./lessons/search.txt").await?,
+            index: assets::fetch_text(assets::SEARCH_INDEX_URL).await?,
             answers: parse_answers(&assets::fetch_text("./lessons/answers.txt").await?).ok()?,
             errors: errors::load_catalog().await?,
         })

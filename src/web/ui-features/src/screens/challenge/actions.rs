@@ -171,7 +171,7 @@ impl Controller {
             ChallengeAction::ShareResult => {
                 let submission = Submission::latest(host);
                 self.copy_link(async move {
-                    share::link_to(&submission?.session.without_other_branches(), "").await
+                    share::link_to(&submission?.session.without_other_branches()).await
                 });
             }
         }

@@ -13,12 +13,13 @@ use crate::{
     screens::my_work::{item::Item, sessions::describe},
 };
 use lesson::{
-    Lesson, LessonSummary,
+    Hit, Lesson, LessonSummary,
     lecture::{Content, OwnPart, Part, SLIDES},
 };
 use session::model::ParsedCommand;
 use session::{Input, Session, script::Style};
 use ui_base::{
+    assets::{self, SEARCH_INDEX_URL},
     components::{Button, Field, Size},
     drawing::{geometry::text::elide_middle, prose::strip_markup},
     i18n::Strings,
@@ -66,6 +67,13 @@ enum Source {
 }
 
 impl Source {
+    fn is_lesson(&self, wanted: &str) -> bool {
+        let Self::Part(text) = self else { return false };
+        Part::parse(text).is_some_and(
+            |part| matches!(part.content, Content::Lesson { name, .. } if name == wanted),
+        )
+    }
+
     async fn to_part(&self, host: &Host, words: &Strings) -> Option<Part> {
         match self {
             Self::Part(text) => Part::parse(text),
@@ -161,7 +169,7 @@ fn list_choices(
             strings.lesson,
             text(&lesson.title),
             &terms(lesson),
-            format!("lesson.{}.{}", 2 * lesson.steps, lesson.name),
+            format!("lesson.{}.{}", lesson.estimated_minutes(), lesson.name),
         )
     });
     let puzzles = puzzles.iter().map(|level| {
@@ -199,7 +207,7 @@ fn list_choices(
 }
 
 /// Saves a copy of a session that never changes, and returns the part that shows it. Without a `title`, the
-/// copy is named after its first command.
+/// copy is named after its first caption or command.
 fn save_demonstration(session: &Session, title: String, words: &Strings) -> Option<Part> {
     // A lecture's link may carry the copy, and its notes list it, so it has no other branches or passwords.
     let playground = session
@@ -217,7 +225,15 @@ fn save_demonstration(session: &Session, title: String, words: &Strings) -> Opti
     }
     let details = item.details();
     let commands = || playground.inputs().filter(|input| input.is_command());
-    if let Some(Input::Submit { line, .. }) = commands().next().filter(|_| details.title.is_empty())
+    if let Some(caption) = playground
+        .captions()
+        .first()
+        .filter(|_| details.title.is_empty())
+    {
+        let title = elide_middle(&strip_markup(&caption.text), 2 * TITLE_CHARS);
+        item.set_details(&Details { title, ..details });
+    } else if let Some(Input::Submit { line, .. }) =
+        commands().next().filter(|_| details.title.is_empty())
     {
         let first = elide_middle(
             ParsedCommand::new(line)
@@ -237,10 +253,28 @@ fn save_demonstration(session: &Session, title: String, words: &Strings) -> Opti
     })
 }
 
+/// Returns the catalog's search index, which is empty until it has been fetched.
+#[hook]
+fn use_search_index(is_needed: bool) -> UseStateHandle<String> {
+    let index = use_state(String::new);
+    let setter = index.setter();
+    use_effect_with(is_needed && index.is_empty(), move |is_missing| {
+        if *is_missing {
+            spawn_local(async move {
+                if let Some(text) = assets::fetch_text(SEARCH_INDEX_URL).await {
+                    setter.set(text);
+                }
+            });
+        }
+    });
+    index
+}
+
 #[component]
 pub(super) fn Additions(props: &Props) -> Html {
     let (strings, query) = (props.words.lecture(), use_state_eq(String::new));
     let ((mut choices, built_in), wanted) = (list_choices(props), query.to_lowercase());
+    let index = use_search_index(!wanted.trim().is_empty());
     let contains_all = |text: &str| {
         wanted
             .split_whitespace()
@@ -253,12 +287,23 @@ pub(super) fn Additions(props: &Props) -> Html {
             .into_iter()
             .chain(built_in)
             .partition(|choice| contains_all(&choice.label));
-        let others = others
+        let (by_terms, mut others): (Vec<_>, Vec<_>) = others
             .into_iter()
-            .filter(|choice| contains_all(&format!("{} {}", choice.label, choice.terms)));
+            .partition(|choice| contains_all(&format!("{} {}", choice.label, choice.terms)));
+        // The catalog's search also reads a lesson's steps, and does not need every word.
+        let by_text = lesson::search(&index, &[], &wanted)
+            .into_iter()
+            .filter_map(|hit| {
+                let Hit::Lesson(name) = hit else { return None };
+                let index = others
+                    .iter()
+                    .position(|choice| choice.source.is_lesson(&name))?;
+                Some(others.remove(index))
+            });
         choices = by_title
             .into_iter()
-            .chain(others)
+            .chain(by_terms)
+            .chain(by_text)
             .take(MAX_RESULTS)
             .collect();
     }

@@ -6,7 +6,6 @@
 mod additions;
 mod autolink;
 mod catalog;
-mod demonstration;
 mod link;
 mod markdown;
 mod notes;
@@ -30,7 +29,6 @@ use crate::{
 pub(super) use catalog::{
     first_lecture_callback, is_search_for_lectures, render_lecture_list, render_new_lecture_button,
 };
-pub use demonstration::{is_at_demonstration_start, is_at_end_of_lecture};
 use lesson::lecture::{Content, Lecture, OwnPart};
 pub(super) use link::{import_from_url, shared_lecture};
 pub(super) use opening::prepare_part;
@@ -127,6 +125,13 @@ impl Place {
         crate::lecture_items::item_of(self.content())?.load()
     }
 
+    /// Whether this part is a demonstration, and the playground shows another session.
+    fn lacks_demonstration(&self, host: &Host) -> bool {
+        matches!(self.content(), Content::Own(OwnPart::Demo, _))
+            && self.screen() == Screen::Playground
+            && !host.has_demonstration()
+    }
+
     /// Identifies this part, and the direction in which it was left.
     fn mark(&self, direction: Direction) -> String {
         let lecture = StateHash::new()
@@ -179,6 +184,11 @@ impl Place {
     }
 }
 
+/// Returns whether a part precedes the current one, and whether one follows. Returns `None` outside a lecture.
+pub fn neighbors() -> Option<(bool, bool)> {
+    Place::current().map(|place| (place.index > 0, !place.is_last()))
+}
+
 fn undo_in_playground(host: &Host) -> bool {
     if super::current_tab(host) != Tab::Playground {
         return false;
@@ -193,9 +203,12 @@ fn undo_in_playground(host: &Host) -> bool {
 
 /// Handles a press of the clicker, in a lecture or outside one. Returns whether the press had a meaning.
 pub fn press_clicker(host: &Host, direction: Direction) -> bool {
-    if host.try_dispatch(UiCommand::RevealRow(direction == Direction::Forward)) {
-        return true;
-    }
+    let reveal = UiCommand::RevealRow(direction == Direction::Forward);
+    (presentation::is_on() && host.try_dispatch(reveal)) || turn_page(host, direction)
+}
+
+/// Goes to the next or previous step of the screen, or else to such a part of the lecture.
+pub fn turn_page(host: &Host, direction: Direction) -> bool {
     let press = || match direction {
         Direction::Forward => host.try_dispatch(UiCommand::NextSlide),
         Direction::Backward => {
@@ -209,7 +222,9 @@ pub fn press_clicker(host: &Host, direction: Direction) -> bool {
         return true;
     }
     if place.screen().is_same_page(&Route::current().screen()) {
-        if !demonstration::press(host, &place, direction) && !press() {
+        if place.lacks_demonstration(host) {
+            place.open(host, Some(Direction::Forward));
+        } else if !press() {
             place.leave(host, direction);
         }
     } else if direction == Direction::Forward || !press() {

@@ -67,19 +67,22 @@ fn render_step(step: &Step, words: &Strings) -> Html {
     }
 }
 
-/// Returns the commands that prepared a demonstration.
+/// Returns the captions and commands of a demonstration.
 fn demo_commands(content: &Content) -> Option<String> {
     let script = Script::parse(&crate::lecture_items::item_of(content)?.load()?).ok()?;
-    let lines = script
-        .branches
-        .last()?
-        .inputs
-        .iter()
-        .filter_map(|recorded| match &recorded.input {
-            Input::Submit { line, .. } => Some(format!("$ {line}\n")),
-            _ => None,
-        });
-    Some(lines.collect())
+    let (branch, mut text) = (script.branches.last()?, String::new());
+    let mut captions = branch.captions.iter().peekable();
+    for index in 0..=branch.inputs.len() {
+        while let Some((_, caption)) = captions.next_if(|(at, _)| at.inputs <= index) {
+            text += &format!("# {caption}\n");
+        }
+        if let Some(Input::Submit { line, .. }) =
+            branch.inputs.get(index).map(|recorded| &recorded.input)
+        {
+            text += &format!("$ {line}\n");
+        }
+    }
+    Some(text)
 }
 
 fn render_part(content: &Content, texts: &Texts, words: &Strings) -> Html {

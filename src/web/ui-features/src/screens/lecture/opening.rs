@@ -2,7 +2,7 @@
 
 use wasm_bindgen_futures::spawn_local;
 
-use super::{Place, demonstration, take_arrival};
+use super::{Place, take_arrival};
 use crate::{
     presentation::Direction,
     screens::{
@@ -10,6 +10,7 @@ use crate::{
         navigation::{Prepared, load_failed, switch_session},
         player, puzzle,
     },
+    tab::Tab,
 };
 use lesson::{Lesson, lecture::Content};
 use session::{
@@ -17,7 +18,7 @@ use session::{
     play::{self, LessonSource},
 };
 use ui_base::platform::{route::Screen, storage::Key};
-use ui_host::host::Host;
+use ui_host::host::{Host, links};
 
 /// Marks a session that the next part may replace. Otherwise, each reload would replay the whole lecture.
 const DISPOSABLE_KEY: &str = "lecture";
@@ -83,7 +84,7 @@ pub(super) fn open_own_part(host: &Host, place: Place, text: String, arrival: Op
     let (host, opening) = (host.clone(), host.begin_opening());
     spawn_local(async move {
         let is_open = match place.screen() {
-            Screen::Playground => demonstration::open(&host, &text, arrival, opening).await,
+            Screen::Playground => open_demonstration(&host, &text, arrival, opening).await,
             Screen::Custom => open_exercise(&host, &text, arrival, opening).await,
             _ => {
                 Key::CustomPuzzle.set(&text);
@@ -98,6 +99,20 @@ pub(super) fn open_own_part(host: &Host, place: Place, text: String, arrival: Op
             host.set_screen_error(Some(load_failed()));
         }
     });
+}
+
+/// Opens the demonstration at its start, or at its end if the clicker came backward.
+async fn open_demonstration(
+    host: &Host,
+    script: &str,
+    arrival: Option<Direction>,
+    opening: u32,
+) -> Option<()> {
+    let recorded = links::replay_in_background(host, script).await?;
+    host.is_current_opening(opening).then(|| {
+        Tab::Playground.select(host);
+        host.open_demonstration(&recorded, arrival == Some(Direction::Backward));
+    })
 }
 
 async fn open_exercise(

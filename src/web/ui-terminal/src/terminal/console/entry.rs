@@ -35,7 +35,7 @@ use ui_base::{
 };
 use ui_host::{
     follow::SharedSelection,
-    host::{Host, Session, StableHost},
+    host::{CaptionTarget, Host, Session, StableHost},
 };
 
 /// What all entries of a console use.
@@ -79,6 +79,8 @@ pub(super) struct Props {
     pub why: Option<Why>,
     /// Set if the entry has *What if…*.
     pub editable: Option<Editable>,
+    /// Whether the user may add a caption above the entry.
+    pub takes_caption: bool,
 }
 
 /// Returns the key of a row. Row 0 is the command or the sentence, and the output follows.
@@ -148,15 +150,25 @@ fn render_event(props: &Props) -> Html {
         }
         _ => (Some("fault"), 1, sentence.into()),
     };
+    let margin = html! {
+        <>
+            if let Some(revision) = entry.revision { <b>{ revision_label(revision) }</b>{ " · " } }
+            { format_minutes_seconds(entry.at.stamp.time) }
+        </>
+    };
+    let id = entry.id;
+    let toggle = shared.on_change.reform(move |_| Change::ToggleActions(id));
     html! {
-        <div class="entry" data-entry="event" data-explained={is_explained(props)} data-tone={tone} data-later={entry.is_later.then_some("true")} aria-live={(!is_live).then_some("off")}>
+        <div class="entry" data-entry="event" data-open={props.is_open.then_some("true")} data-explained={is_explained(props)} data-tone={tone} data-later={entry.is_later.then_some("true")} aria-live={(!is_live).then_some("off")}>
             <p class="entry__event" data-found={find.1.is_some().then_some("here")}>
                 <span>{ text }if times > 1 { { " " }<b>{ (words.console().repeat)(1, times) }</b> }{ render_why_button(props, true).or_else(|| render_what_if_button(props, true)) }</span>
-                <span class="entry__margin">
-                    if let Some(revision) = entry.revision { <b>{ revision_label(revision) }</b>{ " · " } }
-                    { format_minutes_seconds(entry.at.stamp.time) }
-                </span>
+                if props.takes_caption {
+                    <button type="button" class="entry__margin" tabindex="-1" aria-expanded={props.is_open.to_string()} onclick={toggle}>{ margin }</button>
+                } else {
+                    <span class="entry__margin">{ margin }</span>
+                }
             </p>
+            if props.is_open { <div class="entry__actions">{ render_caption_button(props) }</div> }
             { render_editor(props) }
         </div>
     }
@@ -330,6 +342,12 @@ fn render_editor(props: &Props) -> Option<Html> {
     )
 }
 
+fn render_caption_button(props: &Props) -> Option<Html> {
+    let target = CaptionTarget::Entry(props.entry.id);
+    let onclick = (props.shared.on_change).reform(move |_| Change::WriteCaption(Some(target)));
+    (props.takes_caption).then(|| html! { <Button size={Size::Small} icon={Glyph::Pen} {onclick}>{ props.words.console().add_caption }</Button> })
+}
+
 fn render_actions(props: &Props, output: &CommandOutput) -> Html {
     let (StableHost(host), strings, id) = (&props.host, props.words.console(), props.entry.id);
     let on_click = |act: fn(&Host, u64)| {
@@ -345,6 +363,7 @@ fn render_actions(props: &Props, output: &CommandOutput) -> Html {
             if props.editable.is_some() {
                 <Button size={Size::Small} onclick={props.shared.on_change.reform(move |_| Change::Edit(Some(id)))}>{ props.words.what_if().ask }</Button>
             }
+            { render_caption_button(props) }
             <Button size={Size::Small} icon={Glyph::Replay} onclick={on_click(Host::replay_from_entry)}>{ strings.replay }</Button>
             if host.can_undo_from_entry(id) {
                 <Button size={Size::Small} icon={Glyph::Undo} onclick={on_click(|host, id| _ = host.undo_from_entry(id))}>

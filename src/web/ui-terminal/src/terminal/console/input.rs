@@ -56,7 +56,7 @@ pub(super) fn use_input(
                 <Editor host={host.clone()} {words} shell={shell.name.clone()} {editing} />
             } else {
                 <Prompt host={host.clone()} {words} shell={shell.name.clone()} kind={shell.kind} state={target.state} lease={shell.lease.clone()}
-                    {next_entry} {memory} {field} past={scope.is_past && usage != Usage::Playground} offers_verbs={usage != Usage::Following}
+                    {next_entry} {memory} {field} past={scope.is_past && usage != Usage::Playground} offers_verbs={usage != Usage::Following && !host.has_demonstration()}
                     {endpoint_picker}
                     interrupted_shell={target.interrupted_shell.clone()} client={has_choice.then(|| AttrValue::from(clients.name(&shell.name)))}
                     first_visit={shows_welcome} {on_enter} on_clear={move |()| redraw.force_update()} />

@@ -3,6 +3,7 @@
 //! It draws `session::model::Console`. Every screen uses it, and says how with a [`Usage`]. Its
 //! rules are in [`Scope`] and [`PromptTarget`], which need no browser.
 
+mod caption;
 mod chips;
 mod clients;
 mod entry;
@@ -161,7 +162,10 @@ fn share(
     let on_change = Callback::from(move |next| {
         if matches!(
             next,
-            Change::ToggleExpanded(_) | Change::ShowEarlier | Change::Edit(Some(_))
+            Change::ToggleExpanded(_)
+                | Change::ShowEarlier
+                | Change::Edit(Some(_))
+                | Change::WriteCaption(Some(_))
         ) {
             scroll.stop_following();
         }
@@ -231,6 +235,7 @@ pub fn Console(props: &Props) -> Html {
         clients,
         shows_later: !scope.is_guided,
         offers_why,
+        offers_captions: host.allows_captions(),
         offers_what_if: !usage.is_guided() && host.allows_what_if(),
         find: (term, found),
         local_lines: scope.local_lines(),
@@ -240,7 +245,9 @@ pub fn Console(props: &Props) -> Html {
             .filter(|_| scope.job().is_none()),
         just_appeared,
     };
-    let is_empty = scope.is_empty(&console) && props.introduction.is_none();
+    let has_remarks =
+        props.introduction.is_some() || host.read(|session| !session.captions().is_empty());
+    let is_empty = scope.is_empty(&console) && !has_remarks && !host.has_demonstration();
     let shows_welcome = is_empty && !scope.is_guided;
     let parts = Parts {
         props,

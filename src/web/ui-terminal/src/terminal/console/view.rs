@@ -8,7 +8,7 @@ use yew::prelude::*;
 use ui_base::platform::browser;
 use ui_host::{
     effect::{Effect, Owner},
-    host::{Host, use_effect_owner},
+    host::{CaptionTarget, Host, use_effect_owner},
 };
 
 /// After this delay, the browser has registered newly shown entries, and screen readers no longer
@@ -29,6 +29,7 @@ pub(super) struct View {
     pub open_entry: Option<u64>,
     /// The ID of the entry whose command the user is changing.
     pub edited_entry: Option<u64>,
+    pub written_caption: Option<CaptionTarget>,
     pub is_searching: bool,
 }
 
@@ -40,6 +41,7 @@ pub(super) enum Change {
     ToggleExpanded(u64),
     ToggleActions(u64),
     Edit(Option<u64>),
+    WriteCaption(Option<CaptionTarget>),
     Search(bool),
     /// The user has run a command, or has moved in time.
     ShowLatest,
@@ -62,9 +64,13 @@ impl Reducible for View {
                 next.open_entry = (next.open_entry != Some(id)).then_some(id);
             }
             Change::Edit(id) => (next.edited_entry, next.open_entry) = (id, None),
+            Change::WriteCaption(target) => {
+                (next.written_caption, next.open_entry) = (target, None);
+            }
             Change::Search(is_on) => next.is_searching = is_on,
             Change::ShowLatest => {
                 (next.earlier_pages, next.open_entry, next.edited_entry) = (0, None, None);
+                next.written_caption = None;
             }
         }
         Rc::new(next)

@@ -3,6 +3,7 @@
 
 pub(super) mod go_editor;
 mod pictures;
+pub(super) mod player;
 mod playground;
 mod playground_layout;
 mod preview;

@@ -79,7 +79,10 @@ pub(super) fn Picture(Props { pane, tab }: &Props) -> Html {
         // The stored session may well have keys.
         let is_restoring = matches!(host.restore_status(), RestoreStatus::Restoring { .. });
         let has_console = host.ui().layout().alone.is_none();
-        let is_new = !is_restoring && !browser::is_presenting() && !host.has_named_shells();
+        let is_new = !is_restoring
+            && !host.has_demonstration()
+            && !browser::is_presenting()
+            && !host.has_named_shells();
         (has_console, has_console && is_new)
     });
     // The other pictures subscribe by themselves.

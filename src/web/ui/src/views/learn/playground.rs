@@ -2,13 +2,15 @@
 
 use yew::prelude::*;
 
+use super::scenes::render_setup_button;
 use crate::views::time_bar::describe_undo;
-use ui_base::{drawing::prose::render_prose, i18n::Strings, platform::announce::Announcement};
-use ui_features::{
-    i18n::FeatureStrings as _,
-    presentation,
-    screens::lecture::{is_at_demonstration_start, is_at_end_of_lecture},
+use ui_base::{
+    components::{Button, Size, Variant},
+    drawing::prose::render_prose,
+    i18n::Strings,
+    platform::announce::Announcement,
 };
+use ui_features::{i18n::FeatureStrings as _, presentation};
 use ui_host::{
     PanelProps,
     host::{Host, Session, use_host_value},
@@ -21,16 +23,12 @@ const SCENE_SETTLE_TIME: Micros = Micros::from_ms(100);
 
 /// Returns what the user should know that is no entry of the session.
 fn describe_present(host: &Host, words: &Strings) -> String {
-    let has_started_over =
-        || host.scene().is_none() && !presentation::is_on() && host.has_just_started_over();
+    let has_started_over = || {
+        host.last_setup_time().is_none() && !presentation::is_on() && host.has_just_started_over()
+    };
     let event = host
         .screen_error()
         .or_else(|| describe_undo(host, words))
-        .or_else(|| is_at_end_of_lecture(host).then(|| words.lecture().end.to_owned()))
-        .or_else(|| {
-            host.has_returned_to_demonstration()
-                .then(|| words.lecture().demo_returned.to_owned())
-        })
         .or_else(|| has_started_over().then(|| words.scenes().started_over.to_owned()));
     let watchers = host.read(Session::watchers);
     let future_watch = watchers
@@ -48,6 +46,16 @@ fn describe_present(host: &Host, words: &Strings) -> String {
         .join(words.voice.sentence_separator)
 }
 
+fn render_detour_notice(pane: &PanelProps, branch: String) -> Html {
+    let (host, strings) = (pane.host.clone(), pane.words.demonstration());
+    html! {
+        <p class="console__notice" data-testid="playground-note">
+            { strings.detour_kept }
+            <Button variant={Variant::Quiet} size={Size::Small} onclick={move |_| host.switch_branch(&branch)}>{ strings.show_detour }</Button>
+        </p>
+    }
+}
+
 #[component]
 pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
     let (host, words, strings) = (&pane.host, pane.words, pane.words.learn());
@@ -59,7 +67,7 @@ pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
     let has_named_shells = use_host_value(host, |host| {
         host.has_named_shells() || host.read(Session::is_guided)
     });
-    let is_demo_start = use_host_value(host, is_at_demonstration_start);
+    let detour = use_host_value(host, Host::left_detour);
     let usage = if has_named_shells {
         Usage::NamedShells
     } else {
@@ -70,16 +78,13 @@ pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
         describe_present(host, words),
     );
     let introduction = scene.zip(host.last_setup_time()).map(|([title, task], time)| {
-        let text = html! { <div data-testid="scene-task"><b>{ title }</b><p>{ render_prose(task) }</p></div> };
+        let text = html! { <div data-testid="scene-task"><b>{ title }</b><p>{ render_prose(task) }</p>{ render_setup_button(pane) }</div> };
         (time + SCENE_SETTLE_TIME, text)
-    });
-    let introduction = introduction.or_else(|| {
-        is_demo_start.then(|| (Micros::ZERO, html! { <div data-testid="demonstration-start">{ words.lecture().demo_start }</div> }))
     });
     let announcement = Some(notice.clone())
         .filter(|notice| !notice.is_empty())
         .or(scene.map(|[_, task]| task.replace('`', "")));
-    let notice = html! { if !notice.is_empty() { <p class="console__notice" data-testid="playground-note">{ notice }</p> } };
+    let notice = html! { if !notice.is_empty() { <p class="console__notice" data-testid="playground-note">{ notice }</p> } else { { detour.map(|name| render_detour_notice(pane, name)) } } };
     html! {
         <>
             <h1 key="title" class="unseen">{ scene.map_or(strings.playground, |[title, _]| title) }</h1>

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::{
     go_editor,
     pictures::{Picture, use_tabs},
+    player::Player,
     playground::PlaygroundConsole,
     rehearsal::RehearsalPlan,
     sheet,
@@ -46,6 +47,7 @@ fn read_contents(host: &Host) -> Contents {
         has_inspector: false,
         is_inspector_long: false,
         has_explanation: host.ui().explanation().is_some(),
+        has_player: host.has_demonstration(),
     }
 }
 
@@ -89,7 +91,7 @@ pub(super) fn Playground(Props { pane, notices }: &Props) -> Html {
     let panels = vec![
         (
             Place::Toolbar,
-            html! { <Toolbar pane={pane.clone()} is_code_in_view={frame.shows(Place::Editor)} /> },
+            html! { if !contents.has_player { <Toolbar pane={pane.clone()} is_code_in_view={frame.shows(Place::Editor)} /> } },
         ),
         (
             Place::Editor,
@@ -128,7 +130,14 @@ pub(super) fn Playground(Props { pane, notices }: &Props) -> Html {
                 }
             },
         ),
-        (Place::TimeBar, html! { <TimeBar pane={pane.clone()} /> }),
+        (
+            Place::TimeBar,
+            html! { if !contents.has_player { <TimeBar pane={pane.clone()} /> } },
+        ),
+        (
+            Place::Player,
+            html! { if contents.has_player { <Player ..pane.clone() /> } },
+        ),
         (
             Place::Explanation,
             html! { <ExplanationPanel pane={pane.clone()} render_store={Callback::from(ui_store::store::render_compared_run)} /> },

@@ -33,6 +33,21 @@ fn open_scene_handler(host: &Host, scene: PlaygroundScene) -> Callback<MouseEven
     })
 }
 
+/// Renders the button that plays the commands with which the open scene was set up.
+pub(super) fn render_setup_button(pane: &PanelProps) -> Html {
+    let (host, words) = (pane.host.clone(), pane.words);
+    let onclick = move |_| {
+        let config = host.read(|session| session.world().config().clone());
+        let Some(scene) = host.scene() else { return };
+        match scene.build(config, (words.scenes().captions)(scene)) {
+            Ok(session) => host.open_demonstration(&session, false),
+            Err(refusal) => host.report_rejected_action(refusal),
+        }
+        Tab::Playground.select(&host);
+    };
+    html! { <Button variant={Variant::Quiet} size={Size::Small} icon={Glyph::Play} act="scene-setup" {onclick}>{ words.demonstration().watch_scene }</Button> }
+}
+
 /// The first three scenes, which take the place of an empty store.
 #[component]
 pub(super) fn SceneCards(pane: &PanelProps) -> Html {

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::{
     Change, Usage, View,
+    caption::{CaptionEditor, render_caption},
     clients::Clients,
     entry::{Entry, Shared, row_key},
     footer::render_playhead,
@@ -18,6 +19,7 @@ use crate::{i18n::TerminalStrings as _, terminal::row::Row};
 use explanation::is_explainable;
 use notes::{render_client_note, unfolded_pre_votes};
 use session::{
+    Caption, Position,
     model::{
         CommandOutput, Console, ConsoleEntry, ConsoleQuery, EntryContent, Job, JobKind, OutputRow,
     },
@@ -30,7 +32,7 @@ use ui_base::{
 };
 use ui_host::{
     PanelProps,
-    host::{Host, LocalLine, Session},
+    host::{CaptionTarget, Host, LocalLine, Session, StableHost},
 };
 use units::Micros;
 
@@ -52,6 +54,7 @@ pub(super) struct TranscriptView<'a> {
     /// Whether entries have a *Why?* button.
     pub offers_why: bool,
     pub offers_what_if: bool,
+    pub offers_captions: bool,
     pub local_lines: Vec<LocalLine>,
     pub introduction: Option<&'a (Micros, Html)>,
     /// Whether the entries were already there, so that screen readers should not announce them.
@@ -191,6 +194,11 @@ impl TranscriptView<'_> {
             self.shared.usage != Usage::Playground && self.pane.host.read(Session::is_in_past);
         let mut playhead =
             is_marked.then(|| render_playhead(self.pane, has_named_shells && self.shows_later));
+        let first_position = entries
+            .first()
+            .filter(|_| has_earlier)
+            .map(|entry| entry.at);
+        let mut captions = self.captions(first_position).into_iter().peekable();
         for entry in entries
             .iter()
             .filter(|entry| self.shows_later || !entry.is_later)
@@ -207,6 +215,14 @@ impl TranscriptView<'_> {
             while let Some(local) = local_lines.next_if(|local| local.next_entry <= entry.id) {
                 rows.push(self.render_local_line(&local.line));
             }
+            while let Some((_, caption)) = captions.next_if(|(at, _)| *at < entry.at) {
+                rows.push(caption);
+            }
+            let target = CaptionTarget::Entry(entry.id);
+            rows.extend(
+                (self.view.written_caption == Some(target))
+                    .then(|| self.render_caption_editor(target, "")),
+            );
             let is_renewal = output_of(entry)
                 .is_some_and(|output| matches!(output.client, Some(JobKind::Renewing { .. })));
             // Routine renewals are shown when the user selects their job.
@@ -254,6 +270,14 @@ impl TranscriptView<'_> {
         rows.extend(notes.map(render_note));
         rows.extend(introduction.map(render_introduction));
         rows.extend(local_lines.map(|local| self.render_local_line(&local.line)));
+        let is_complete = entries.last().is_none_or(|last| {
+            !last.is_later
+                || self
+                    .pane
+                    .host
+                    .read(|session| session.console_entry_with_id(last.id + 1).is_none())
+        });
+        rows.extend(captions.filter(|_| is_complete).map(|(_, caption)| caption));
         rows.extend(playhead);
         let show_earlier = self.shared.on_change.reform(|_| Change::ShowEarlier);
         html! {
@@ -268,6 +292,46 @@ impl TranscriptView<'_> {
                     { for rows }
                 </div>
             </>
+        }
+    }
+
+    /// Returns the captions that follow the first entry of the window, if earlier entries are left out.
+    fn captions(&self, first: Option<Position>) -> Vec<(Position, Html)> {
+        let (all, here) = self
+            .pane
+            .host
+            .read(|session| (session.captions().to_vec(), session.position()));
+        let is_shown = |(_, caption): &(usize, &Caption)| {
+            self.view.job.is_none() && first.is_none_or(|first| caption.at >= first)
+        };
+        let render = |(index, caption): (usize, &Caption)| {
+            let (target, on_change) = (
+                CaptionTarget::Existing(index),
+                self.offers_captions.then_some(&self.shared.on_change),
+            );
+            let html = match self.view.written_caption == Some(target) {
+                true => self.render_caption_editor(target, &caption.text),
+                false => render_caption(
+                    index,
+                    caption,
+                    caption.at > here,
+                    on_change,
+                    self.pane.words,
+                ),
+            };
+            (caption.at, html)
+        };
+        all.iter()
+            .enumerate()
+            .filter(is_shown)
+            .map(render)
+            .collect()
+    }
+
+    fn render_caption_editor(&self, target: CaptionTarget, text: &str) -> Html {
+        html! {
+            <CaptionEditor key={format!("{target:?}")} host={StableHost(self.pane.host.clone())} words={self.pane.words} {target} text={text.to_owned()}
+                on_change={self.shared.on_change.clone()} />
         }
     }
 
@@ -294,11 +358,12 @@ impl TranscriptView<'_> {
             .filter(|key| super::entry::id_in_key(key) == Some(entry.id));
         html! {
             <Entry key={entry.id} entry={entry.clone()} shared={self.shared.clone()} words={self.pane.words}
-                host={ui_host::host::StableHost(self.pane.host.clone())} live_host={is_live.then(|| self.pane.host.clone())}
+                host={StableHost(self.pane.host.clone())} live_host={is_live.then(|| self.pane.host.clone())}
                 client={output.and_then(|output| self.clients.label(&output.shell))}
                 follow={(self.shared.usage == Usage::NamedShells).then(|| self.pane.follow.clone())}
                 job={job.map(|(job, name)| (job.kind.clone(), name.clone()))} running_shell={shell.cloned()} find={(self.find.0.clone(), found)}
-                is_expanded={self.view.expanded.contains(&entry.id)} is_open={self.view.open_entry == Some(entry.id)} {is_announced} {is_tab_stop} {why} {editable} />
+                is_expanded={self.view.expanded.contains(&entry.id)} is_open={self.view.open_entry == Some(entry.id)} {is_announced} {is_tab_stop} {why} {editable}
+                takes_caption={self.offers_captions} />
         }
     }
 

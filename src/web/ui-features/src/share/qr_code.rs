@@ -1,74 +1,19 @@
-//! The classroom options of the Share dialog: a question for the link's recipients, and a QR code
-//! that students can scan from a projector.
+//! The QR code of a link, which students can scan from a projector.
 
-use wasm_bindgen::JsCast;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::i18n::FeatureStrings as _;
 use ui_base::{
-    components::{Button, Field},
+    components::Button,
     i18n::Strings,
     platform::work::{Worker, WorkerMessage, WorkerRequest},
 };
-use ui_host::host::{
-    Host,
-    links::{link_question, set_link_question},
-};
-
-/// The `maxlength` of the question field.
-const MAX_QUESTION_CHARS: &str = "200";
-
-/// The properties of the `ClassroomOptions` component.
-#[derive(Clone, PartialEq, Properties)]
-pub(super) struct Props {
-    pub(super) host: Host,
-    pub(super) words: &'static Strings,
-    /// The current link.
-    pub(super) link: String,
-    /// Regenerates the link.
-    pub(super) remake: Callback<()>,
-    /// Called whenever the user edits the question, to clear the dialog's status message: a link
-    /// copied earlier does not include the edit.
-    pub(super) writes: Callback<()>,
-}
 
 /// The worker's response to a QR code request, with the link that was encoded.
 #[derive(Clone, Debug, PartialEq)]
 struct QrCode {
     link: String,
     response: WorkerMessage,
-}
-
-/// Renders the question field, followed by the QR code or a button that generates it.
-#[component]
-pub(super) fn ClassroomOptions(props: &Props) -> Html {
-    let strings = props.words.share();
-    // Save on every keystroke, because the dialog can re-render while the user is typing.
-    let oninput = {
-        let (host, on_edit) = (props.host.clone(), props.writes.clone());
-        Callback::from(move |event: InputEvent| {
-            on_edit.emit(());
-            let field = event.target();
-            if let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) {
-                set_link_question(&host, &field.value());
-            }
-        })
-    };
-    let onchange = props.remake.reform(|_: Event| ());
-    html! {
-        <>
-            <label class="inline inline--wrap">
-                <span>{ strings.question }</span>
-                <Field>
-                    <input type="text" maxlength={MAX_QUESTION_CHARS} {oninput}
-                        {onchange}
-                        value={link_question(&props.host)} placeholder={strings.question_placeholder} />
-                </Field>
-            </label>
-            <QrCodeButton words={props.words} link={props.link.clone()} />
-        </>
-    }
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -98,9 +43,6 @@ pub(crate) fn QrCodeButton(props: &QrCodeProps) -> Html {
 
 /// Generates a QR code for `link` in a web worker once `is_requested` is set. Returns the worker's
 /// response, or `None` until there is one for this link.
-///
-/// The code is regenerated whenever the link changes. This happens when the user clicks the button
-/// right after editing the question.
 #[hook]
 fn use_qr_code(link: &str, is_requested: bool) -> Option<WorkerMessage> {
     let qr_code = use_state_eq(|| None::<QrCode>);
