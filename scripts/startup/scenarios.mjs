@@ -169,7 +169,7 @@ export const SCENARIOS = {
         "wait 9000",
         "click [data-job] .learn-client__label",
         "click [data-act=stop-job]",
-        "click button.entry__margin",
+        "click [data-entry=command] button.entry__margin",
         "click [data-act=kill-leader]",
         "wait 5000",
       ],

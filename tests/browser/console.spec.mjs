@@ -197,7 +197,7 @@ for (const lang of ["en", "zh"]) {
       await user.type(line);
     await user.advance(25_000);
     await user.printed("DELETE");
-    await user.page.locator("button.entry__margin").last().click();
+    await user.page.locator("[data-entry=command] button.entry__margin").last().click();
     await check();
 
     await user.byTestId("scrubber").press("ArrowLeft");

@@ -65,6 +65,8 @@ test(
     await student.button(/kill infra2 instead/).tap();
     await expect(student.byTestId("comparison").getByRole("heading", { level: 3 })).toContainText(/earlier/);
     await tapTo("back", 5);
+    await expect(student.button("Leave the demonstration")).toBeHidden();
+    await tapTo("next", 6);
     await student.button("Leave the demonstration").tap();
     await expect(student.byTestId("caption")).toHaveCount(3);
     await student.leave();

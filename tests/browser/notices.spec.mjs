@@ -58,13 +58,15 @@ for (const mode of ["playground", "workbench"]) {
   });
 }
 
-/** Opens a link to a playground with one key, as a user who has no session yet. */
+/** Opens a link to a playground with one key, as a user who has a session of their own. */
 async function openSharedPlayground(browser, appUrl) {
   const author = await Learner.open(browser, appUrl, { query: "&mode=playground" });
   await author.exec("etcdctl put shared 1");
   const link = await api(author.page).link();
   await author.leave();
-  const user = await Learner.open(browser, appUrl, { query: `&mode=playground${new URL(link).hash}` });
+  const user = await Learner.open(browser, appUrl, { query: "&mode=playground" });
+  await user.exec("echo mine");
+  await user.page.goto(`${user.page.url()}${new URL(link).hash}`);
   await expect(shownNotices(user)).toContainText("Shared session");
   return [user, link];
 }

@@ -122,7 +122,7 @@ test("share: the dialog lists files, replaces a hidden password and copies on a 
 
   const recipient = await openLink(browser, appUrl, `${link}）。`);
   await recipient.printed(/^OK$/);
-  await expect(recipient.notice()).toContainText("Shared session.");
+  await expect(recipient.notice()).toBeHidden();
   await recipient.leave();
 });
 

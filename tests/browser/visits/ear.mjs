@@ -15,8 +15,7 @@ async function opens(browser, base) {
   const link = await api(author.page).link();
   await author.leave();
   const ear = await Ear.visit(browser, base, { link });
-  await ear.visitor.notice().getByText("as its author").or(ear.visitor.notice().getByRole("button"))
-    .first().waitFor();
+  await ear.visitor.health("revision", /r41$/);
   const words = await ear.words(1);
   const told = words.filter((it) => it.startsWith("polite"));
   assert.ok(told.length <= 2 && !words.some((it) => /%|Revision/.test(it)), words.join("\n"));

@@ -185,7 +185,7 @@ async function goShell(browser, base) {
   assert.equal(await visitor.hash(), before);
   const link = await api(visitor.page).link();
   const other = await Visitor.open(browser, base, { mode: "workbench", query: new URL(link).hash });
-  await other.button("Back to my session").waitFor();
+  await restored(other, "cli.Put");
   assert.equal(await other.hash(), before);
   await other.leave();
   await visitor.leave();

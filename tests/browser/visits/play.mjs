@@ -67,7 +67,7 @@ async function elsewhere(browser, base) {
   const other = await Visitor.open(browser, base, { mode: "workbench", link });
   await asked(other).waitFor();
   await give(other, FILE);
-  await other.button("Back to my session").waitFor();
+  await other.page.getByRole("log").getByText("changed").first().waitFor();
   assert.equal(await other.hash(), await visitor.hash());
   await other.leave();
   await visitor.leave();

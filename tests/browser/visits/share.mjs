@@ -138,7 +138,7 @@ async function fresh(browser, base) {
     const file = `tests/scripts/links/${name}`;
     const hash = nativeHash(text(file));
     const visitor = await Visitor.open(browser, base, { mode: "workbench", query: text(file).split("\n")[0] });
-    await visitor.button("Back to my session").waitFor();
+    await visitor.button("Hide").waitFor();
     assert.equal(await visitor.hash(), hash, `a link of an earlier day: ${file}`);
     assert.match(await notice(visitor), /^This session is from an earlier release/);
     await visitor.leave();

@@ -367,7 +367,7 @@ async function now(browser, base) {
   const watched = await watchedPage(browser, base, { mode: "workbench" });
   const visitor = new Visitor(watched, "en", base);
   await watched.page.goto(link);
-  await visitor.notice().getByText("Shared session.").waitFor();
+  await watched.page.getByRole("log").getByText("hello").first().waitFor();
   await visitor.showTab("time");
   const label = visitor.page.locator(".now span");
   await label.waitFor();

@@ -62,6 +62,17 @@ fn a_long_wait_is_sped_up_and_the_question_gives_nothing_away() {
 }
 
 #[test]
+fn what_if_compares_later_steps_up_to_the_open_question() {
+    let user = preview();
+    let compared = [1, 3, 4].map(|step| {
+        user.show_demonstration_step(step);
+        let text = user.session_to_compare().console_text();
+        (text.contains("put a"), text.contains("sim kill"))
+    });
+    assert_eq!(compared, [(true, false), (true, false), (true, true)]);
+}
+
+#[test]
 fn a_press_during_a_step_goes_on_to_the_next() {
     let user = preview();
     user.next_demonstration_step();

@@ -129,8 +129,21 @@ fn notice_about_a_shared_session_appears_only_with_that_session() {
     let author = User::in_playground();
     author.enter("etcdctl put shared 1");
     let user = User::in_playground();
-    let is_opened = block_on(open_link(&user, &author.read(Session::script)));
-    assert_eq!(is_opened, Ok(true));
+    let open = || {
+        assert_eq!(
+            block_on(open_link(&user, &author.read(Session::script))),
+            Ok(true)
+        )
+    };
+    open();
+    assert_eq!(
+        notices(&user),
+        "",
+        "the user has no session of their own yet"
+    );
+    user.swap_with_set_aside_session();
+    user.enter("echo mine");
+    open();
     assert!(notices(&user).contains("Shared session"));
     for tab in [Tab::Lessons, Tab::Puzzles] {
         user.select_tab(tab);

@@ -66,7 +66,7 @@ fn states(demonstration: &Demonstration) -> Vec<Session> {
 fn a_question_stops_after_its_wait_and_before_anything_that_answers_it() {
     let demonstration = Demonstration::new(&record(&LEASE_DEMO));
     let describe = |(step, session): (usize, Session)| {
-        let text = match demonstration.text(step) {
+        let text = match demonstration.text(step, true) {
             StepText::Caption(caption) => caption.text.chars().take(10).collect(),
             _ => String::new(),
         };
@@ -82,7 +82,7 @@ fn a_question_stops_after_its_wait_and_before_anything_that_answers_it() {
         ("A key with", false, true, Some(false)),
         ("The leader", true, true, Some(false)),
         ("The leader", false, true, Some(true)),
-        ("The leader", false, false, Some(true)),
+        ("", false, false, Some(true)),
         ("The new le", false, false, Some(true)),
     ];
     assert_eq!(
@@ -192,6 +192,24 @@ fn captions_have_limits_also_in_a_script() {
         error.to_string().contains("at most 500 captions"),
         "{error}"
     );
+}
+
+#[test]
+fn any_sentence_can_make_a_caption_a_question() {
+    let asks = |text: &str| {
+        Caption {
+            at: session::Position::default(),
+            text: text.into(),
+        }
+        .is_question()
+    };
+    let texts = [
+        "Why?",
+        "What is read? Guess.",
+        "会怎样？猜一猜。",
+        "Open /a?b=1",
+    ];
+    assert_eq!(texts.map(asks), [true, true, true, false]);
 }
 
 #[test]

@@ -19,6 +19,11 @@ use ui_host::host::{
     links::open_link_up_to_first_error, missing_file,
 };
 
+/// Whether a link has brought the user here, and they have no session to go back to.
+fn is_first_visit(host: &Host) -> bool {
+    host.origin() == SessionOrigin::Link && !host.has_own_session()
+}
+
 /// Returns the notice's text and whether it reports a problem, or `None` if there is nothing to
 /// show.
 fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)> {
@@ -49,7 +54,7 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
                 || !host.is_foreign_session()
                 || host.is_session_notice_dismissed()
                 || host.has_demonstration()
-                || host.origin() == SessionOrigin::Link && !host.has_own_session() =>
+                || is_first_visit(host) =>
         {
             return None;
         }
@@ -182,7 +187,7 @@ pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
     );
     let fits_header =
         is_plain && !is_error && file_picker.is_none() && host.earlier_release_notice().is_none();
-    let switch_label = switch_session_label(host, strings);
+    let switch_label = switch_session_label(host, strings).filter(|_| !is_first_visit(host));
     let strings = strings.share();
     // Announce only that the session is loading, not every percentage.
     let announcement = if is_loading {

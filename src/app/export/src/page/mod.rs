@@ -79,7 +79,7 @@ impl Page {
             language,
             title: first.map_or_else(
                 || language.say(&Text::Title),
-                |first| first.text.replace('`', ""),
+                |first| first.text.replace(['`', '*'], ""),
             ),
             parts: vec![String::new()],
             moments: Vec::new(),
@@ -324,10 +324,14 @@ fn format_time(at: Position) -> String {
     format!("{}:{:02}.{}", tenths / 600, tenths / 10 % 60, tenths % 10)
 }
 
-/// Escapes a sentence, and marks what it has between backticks as code.
+/// Escapes a sentence, and marks its `` `code` `` and `**terms**` as the app does.
 fn prose(text: &str) -> String {
-    let part = |(index, part): (usize, &str)| match index % 2 {
+    let term = |(index, part): (usize, &str)| match index % 2 {
         0 => escape(part),
+        _ => format!("<strong>{}</strong>", escape(part)),
+    };
+    let part = |(index, part): (usize, &str)| match index % 2 {
+        0 => part.split("**").enumerate().map(term).collect(),
         _ => format!("<code>{}</code>", escape(part)),
     };
     text.split('`').enumerate().map(part).collect()

@@ -32,8 +32,9 @@ impl Caption {
         Some(text.trim()).filter(|text| is_comment && !text.is_empty())
     }
 
+    /// Whether one of the sentences ends in a question mark.
     pub fn is_question(&self) -> bool {
-        self.text.ends_with(['?', '？'])
+        self.text.ends_with('?') || self.text.contains("? ") || self.text.contains('？')
     }
 
     /// Returns the text on one line.

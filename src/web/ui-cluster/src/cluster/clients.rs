@@ -123,6 +123,10 @@ fn shell_client(
         }
         (Some(_), _) if actor.has_timed_out => (actor.member, ClientState::TimedOut),
         (Some(_), _) => (actor.member, ClientState::Idle),
+        // A recording is about the command that has just run.
+        (None, _) if host.has_demonstration() || host.is_display_only() => {
+            (actor.member.or_else(next_member), ClientState::Idle)
+        }
         (None, _) => (next_member(), ClientState::Idle),
     };
     let mut client = Client::new(Source::Shell(shell.clone()), name, member, state);

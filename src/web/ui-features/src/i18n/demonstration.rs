@@ -9,6 +9,7 @@ ui_base::texts! {
     start: &'static str = "Start", "开始";
     /// The button at a question.
     find_out: &'static str = "Find out", "揭晓";
+    again: &'static str = "Start again", "从头再看";
     resume: &'static str = "Back to the demo", "回到演示";
     leave: &'static str = "Leave the demonstration", "退出演示";
     /// Takes the step, and the number of steps.

@@ -24,6 +24,8 @@ const DETOUR_KEY: &str = "recording-detour";
 
 /// The wall-clock time that a long wait takes, and that the idle time within a long command does.
 const WAIT_DURATION: Micros = Micros::from_ms(1_500);
+/// An election restarts the leases' countdowns, which a phone shows only with the next step.
+const COUNTDOWN_PAUSE: Micros = Micros::from_ms(1_200);
 const MESSAGE_SPEED: Speed = Speed(20);
 /// The wall-clock time after which a step no longer slows down for messages, and that after which it just ends.
 const MAX_SLOW_MOTION: Micros = Micros::from_secs(4);
@@ -43,6 +45,8 @@ struct Animation {
     started_at: Micros,
     /// The wall-clock time so far.
     elapsed: Micros,
+    /// The wall-clock time for which nothing moves at first.
+    pause: Micros,
 }
 
 /// What the player shows.
@@ -76,6 +80,9 @@ impl Animation {
     /// Plays for the wall-clock time `wall`, or until the frame's `deadline`. Returns the speed, or `None` at the end.
     fn advance(&mut self, session: &mut Session, mut wall: Micros, deadline: f64) -> Option<Speed> {
         self.elapsed = self.elapsed + wall;
+        if self.elapsed < self.pause {
+            return Some(Speed::REAL_TIME);
+        }
         loop {
             let (speed, now) = (self.speed(session), session.now());
             let next_stop = match session.next_event_time() {
@@ -125,11 +132,20 @@ impl Host {
         Some(DemonstrationStatus {
             step,
             last_step: recording.last_step(),
-            text: recording.text(step),
+            text: recording.text(step, !is_playing),
             asks: recording.asks(step),
             is_playing,
             is_away: !self.read(is_at) || animation.is_some() && !is_playing,
         })
+    }
+
+    /// Returns the session that *What if…* changes. In a demonstration, it has later steps too.
+    pub fn session_to_compare(&self) -> Session {
+        let step = self.demonstration_status().filter(|status| !status.is_away);
+        match self.demonstration().zip(step) {
+            Some((recording, status)) => recording.up_to_open_question(status.step),
+            None => self.read(Session::clone),
+        }
     }
 
     fn demonstration_step(&self) -> usize {
@@ -254,6 +270,10 @@ impl Host {
             self.dispatch(LayoutCommand::SelectTab(tab));
         }
         let speed = transition.as_ref().map(|_| Speed::REAL_TIME);
+        let returns_to_store =
+            step > 0 && recording.is_about_members(step - 1) && !recording.is_about_members(step);
+        let has_leases =
+            returns_to_store && self.read(|session| !session.leases().leases.is_empty());
         let open = OpenDemonstration {
             recording,
             position: self.read(Session::position),
@@ -261,6 +281,11 @@ impl Host {
                 transition,
                 started_at: self.now(),
                 elapsed: Micros::ZERO,
+                pause: if has_leases {
+                    COUNTDOWN_PAUSE
+                } else {
+                    Micros::ZERO
+                },
             }),
         };
         self.inner.typed.borrow_mut().demonstration = Some(open);
@@ -318,6 +343,12 @@ impl Host {
         is_back
             .then(|| self.panel_state(DETOUR_KEY))
             .filter(|name| !name.is_empty())
+    }
+
+    /// Whether leaving the player gives nothing away.
+    pub fn can_leave_demonstration(&self) -> bool {
+        let status = self.demonstration_status();
+        self.has_previous_session() || status.is_some_and(|status| status.step == status.last_step)
     }
 
     /// Closes the player. A preview returns to the session that it was opened from. Otherwise, the session

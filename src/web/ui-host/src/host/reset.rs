@@ -129,7 +129,7 @@ impl Host {
             && !self.has_demonstration()
     }
 
-    fn has_previous_session(&self) -> bool {
+    pub(super) fn has_previous_session(&self) -> bool {
         !self.panel_state(REPLACED_KEY).is_empty()
             || self.is_inactive(&self.panel_state(PREVIOUS_KEY))
     }

@@ -200,7 +200,6 @@ impl Arranger<Contents> {
             self.frame.margin > 0 && self.size_of(whole).height >= both + lower_height;
         let (share, upper_height) = match has_cluster {
             true => (620, both),
-            false if self.contents.has_player => (580, PICTURE_HEIGHT),
             false => (480, PICTURE_HEIGHT),
         };
         let divider = Divider::fixed(share, [upper_height, lower_height]).without_gap();

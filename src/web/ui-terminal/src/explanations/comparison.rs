@@ -98,7 +98,7 @@ pub(super) fn ComparisonView(
     let task = use_task(key.clone(), new_commands, || {
         Some(host.read(|session| {
             match source {
-                Source::Edit(text) => Replay::of_edit(session, path.entry, text),
+                Source::Edit(text) => Replay::of_edit(&host.session_to_compare(), path.entry, text),
                 Source::Crash(crashes, index) => crashes
                     .borrow()
                     .replay(session, *index)

@@ -72,20 +72,39 @@ impl Demonstration {
         self.steps.len() - 1
     }
 
-    pub fn text(&self, index: usize) -> StepText {
+    /// The start has the first step's caption as its topic. An event without a caption of its own is named once it
+    /// `has_happened`, in place of the earlier caption.
+    pub fn text(&self, index: usize, has_happened: bool) -> StepText {
         let (step, log) = (&self.steps[index], self.recorded.event_log());
-        if let Some(caption) = step.caption {
-            return StepText::Caption(self.recorded.captions()[caption].clone());
-        }
-        let entry = |index| {
+        let entry = step.entry.and_then(|index| {
             self.recorded
                 .console_entry_with_id(log.dropped + index as u64)
+        });
+        let is_event = matches!(step.cause, Cause::Entry);
+        let caption = match step.cause {
+            Cause::Start => self.steps.get(1).and_then(|first| first.caption),
+            Cause::Entry if has_happened && self.steps[index - 1].caption == step.caption => {
+                step.caption.filter(|_| {
+                    entry
+                        .as_ref()
+                        .is_none_or(|entry| entry.content.event().is_none())
+                })
+            }
+            _ => step.caption,
         };
-        match self.input_of(step.cause) {
-            Some(input) if input.is_stop() => StepText::Stop,
-            _ => (step.entry.and_then(entry))
-                .map_or(StepText::None, |entry| StepText::Entry(entry.content)),
+        match (caption, entry) {
+            (Some(caption), _) => StepText::Caption(self.recorded.captions()[caption].clone()),
+            _ if self.input_of(step.cause).is_some_and(Input::is_stop) => StepText::Stop,
+            (None, Some(entry)) if has_happened || !is_event => StepText::Entry(entry.content),
+            (None, _) => StepText::None,
         }
+    }
+
+    /// Returns the recording up to the first question that is still open at this step. *What if…* compares that
+    /// much, because a change may show its effect only in a later step.
+    pub fn up_to_open_question(&self, index: usize) -> Session {
+        let question = (index..=self.last_step()).find(|index| self.asks(*index));
+        self.state(question.unwrap_or(self.last_step()))
     }
 
     /// Whether the step stops at a question.

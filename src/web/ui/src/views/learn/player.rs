@@ -88,13 +88,17 @@ fn render_buttons(pane: &PanelProps, status: &DemonstrationStatus) -> Html {
         Callback::from(move |_: MouseEvent| _ = turn_page(&host, direction))
     };
     let (has_earlier_part, has_later_part) = lecture::neighbors().unwrap_or_default();
-    let is_at_end = status.step == status.last_step && !status.is_away && !has_later_part;
+    let is_at_end =
+        status.step == status.last_step && !(status.is_away || status.is_playing || has_later_part);
     let (label, onclick) = match status.step {
         _ if status.is_away => (
             strings.resume,
             on_click(host, Host::next_demonstration_step),
         ),
-        _ if is_at_end => (strings.next, press(Direction::Forward)),
+        _ if is_at_end => (
+            strings.again,
+            on_click(host, |host| host.show_demonstration_step(0)),
+        ),
         _ if status.asks && status.step < status.last_step => {
             (strings.find_out, press(Direction::Forward))
         }
@@ -112,8 +116,8 @@ fn render_buttons(pane: &PanelProps, status: &DemonstrationStatus) -> Html {
             </span>
             <span class="demonstration__position" data-testid="demo-position">{ (strings.position)(status.step, status.last_step) }</span>
             <span class="demonstration__next">
-                <Button variant={if is_at_end { Variant::Normal } else { Variant::Primary }} size={Size::Large} act="demo-next" is_unavailable={is_at_end} {onclick}>
-                    { label }if !status.is_away { { icon(Glyph::Right) } }
+                <Button variant={if is_at_end { Variant::Normal } else { Variant::Primary }} size={Size::Large} act="demo-next" {onclick}>
+                    { label }if !(status.is_away || is_at_end) { { icon(Glyph::Right) } }
                 </Button>
             </span>
         </>
@@ -175,7 +179,9 @@ pub(crate) fn Player(pane: &PanelProps) -> Html {
                         onclick={on_click(host, |host| go_editor::set_open(host, !host.is_editor_open()))}>{ "Go" }</Button>
                 }
                 if lecture::neighbors().is_none() && !ui_base::platform::browser::is_in_iframe() {
-                    <IconButton icon={Glyph::Cross} label={strings.leave} act="demo-leave" onclick={on_click(host, Host::leave_demonstration)} />
+                    <span class="demonstration__leave" inert={!host.can_leave_demonstration()}>
+                        <IconButton icon={Glyph::Cross} label={strings.leave} act="demo-leave" onclick={on_click(host, Host::leave_demonstration)} />
+                    </span>
                 }
             </span>
             { clicker_controls(host, status.as_ref()).render(host) }
