@@ -108,6 +108,18 @@ fn leaving_a_preview_returns_to_the_authors_session() {
 }
 
 #[test]
+fn a_caption_that_is_typed_ahead_waits_for_the_commands_before_it() {
+    let user = User::in_playground();
+    user.submit("sleep 2");
+    user.submit("etcdctl put a 1");
+    user.type_caption(super::user::SHELL, "# Is it gone?");
+    user.enter("etcdctl del a");
+    user.wait_until(|| user.revision() == 3);
+    let before = user.read(|session| session.ending_at(session.captions()[0].at).console_text());
+    assert_eq!(before, "$ sleep 2\n$ etcdctl put a 1\nOK\n");
+}
+
+#[test]
 fn a_caption_alone_is_work_that_a_reload_keeps() {
     let mut user = User::in_playground();
     caption(&user, "First");

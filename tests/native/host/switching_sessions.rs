@@ -133,7 +133,7 @@ fn notice_about_a_shared_session_appears_only_with_that_session() {
         assert_eq!(
             block_on(open_link(&user, &author.read(Session::script))),
             Ok(true)
-        )
+        );
     };
     open();
     assert_eq!(

@@ -1,7 +1,8 @@
 //! Adds and changes the captions of the playground's session.
 
 use super::{Host, Session};
-use session::Refusal;
+use session::{Caption, Refusal};
+use ui_base::command::UiCommand;
 
 /// The caption that the user writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,6 +22,15 @@ impl Host {
             && !(self.read(Session::is_guided)
                 || self.is_display_only()
                 || self.has_demonstration())
+    }
+
+    /// A comment that is refused goes back to the prompt.
+    pub(super) fn write_typed_caption(&self, line: &str) {
+        let text = Caption::text_in(line).unwrap_or_default();
+        if let Err(refusal) = self.write_caption(CaptionTarget::Here, text) {
+            self.report_rejected_action(refusal);
+            self.dispatch(UiCommand::FillPrompt(line.to_owned()));
+        }
     }
 
     /// Blank text removes a caption.

@@ -46,6 +46,8 @@ enum QueuedInput {
     ClockCommand(ClockCommand, String),
     /// A command that opens an editor: the editor and file names, and the line as it was typed.
     Edit((String, String), String),
+    /// A comment that becomes a caption once the commands before it have run.
+    Caption(String),
     /// Blocks the queue until the flag is set, which happens when the Go compiler's download ends.
     GoDownload(Rc<Cell<bool>>),
 }
@@ -82,6 +84,7 @@ impl TerminalState {
     pub(super) fn drafts_to_save(&self, session: &Session) -> Drafts {
         let text_of = |input: &QueuedInput| match input {
             QueuedInput::Lines(text)
+            | QueuedInput::Caption(text)
             | QueuedInput::ClockCommand(_, text)
             | QueuedInput::Edit(_, text) => Some(text.clone()),
             QueuedInput::GoDownload(_) => None,
@@ -147,6 +150,18 @@ impl Host {
             return self.defer_until_fork(DeferredAction::Lines { shell, lines });
         }
         self.type_lines(&self.shell_for_typed_input(shell), lines);
+    }
+
+    /// Adds a comment as a caption, after the commands that were typed before it.
+    pub fn type_caption(&self, shell: &str, line: &str) {
+        if self.read(Session::is_in_past) {
+            return self.write_typed_caption(line);
+        }
+        self.drop_canceled_input(shell);
+        let caption = QueuedInput::Caption(line.to_owned());
+        (self.inner.typed.borrow_mut().queues.entry(shell)).push_back(caption);
+        self.process_input_queues();
+        self.notify_changed();
     }
 
     pub(super) fn enqueue_lines(&self, shell: &str, lines: Vec<String>) {
@@ -343,6 +358,7 @@ impl Host {
                     QueuedInput::ClockCommand(command, line) => {
                         self.echo_and_run_clock_command(&shell, command, &line);
                     }
+                    QueuedInput::Caption(line) => self.write_typed_caption(&line),
                     QueuedInput::Edit(file, line) => self.open_editor(&shell, &line, file),
                 }
             }
@@ -373,6 +389,7 @@ impl Host {
             QueuedInput::Lines(_) => true,
             QueuedInput::GoDownload(done) => done.get(),
             QueuedInput::ClockCommand(..) => is_idle || is_blocked,
+            QueuedInput::Caption(_) => state != Some(ShellState::Running) || is_blocked,
             QueuedInput::Edit(..) => is_idle,
         };
         if runs_ahead || !ready {
@@ -541,6 +558,7 @@ mod tests {
                 QueuedInput::Lines(text) => text,
                 QueuedInput::ClockCommand(_, line) => format!("clock: {line}"),
                 QueuedInput::Edit(_, line) => format!("editor: {line}"),
+                QueuedInput::Caption(line) => line,
                 QueuedInput::GoDownload(_) => "a download".to_owned(),
             })
             .collect();

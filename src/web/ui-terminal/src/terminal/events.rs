@@ -27,7 +27,6 @@ use ui_base::{
         keys::{IME_KEY, key_name},
     },
 };
-use ui_host::host::CaptionTarget;
 use ui_host::host::Input;
 
 /// The prompt state that its event handlers share.
@@ -460,8 +459,8 @@ impl PromptEvents {
         };
         let host = &self.props.host;
         let is_command = self.props.state == ShellState::Reading || !host.allows_captions();
-        if let Some(caption) = Caption::text_in(text).filter(|_| !is_command) {
-            return self.add_caption(caption, &lines);
+        if !is_command && Caption::text_in(text).is_some() {
+            return self.add_caption(&lines);
         }
         let asks_first = !self.props.past && host.read(session::Session::is_in_past);
         let shell = match lines.is_empty() || asks_first {
@@ -485,7 +484,7 @@ impl PromptEvents {
         }
     }
 
-    fn add_caption(&self, caption: &str, lines: &[String]) {
+    fn add_caption(&self, lines: &[String]) {
         let Props {
             host,
             shell,
@@ -495,10 +494,7 @@ impl PromptEvents {
         memory.borrow_mut().set_draft(shell, String::new());
         memory.borrow_mut().record_submission(shell, lines);
         self.props.on_enter.emit(());
-        if let Err(refusal) = host.write_caption(CaptionTarget::Here, caption) {
-            host.report_rejected_action(refusal);
-            self.set_text(&lines.concat(), "");
-        }
+        host.type_caption(shell, &lines.concat());
     }
 
     /// Returns the shell that will run the next command. If that is another shell, the focus follows.

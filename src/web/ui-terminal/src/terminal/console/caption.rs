@@ -104,7 +104,7 @@ pub(super) fn CaptionEditor(props: &Props) -> Html {
                 <input type="text" ref={field} aria-label={strings.caption} placeholder={strings.caption_help} maxlength={CAPTION_CHARS_MAX.to_string()}
                     value={(*text).clone()} oninput={move |event: InputEvent| typed.set(value_of(&event))} {onkeydown} />
             </Field>
-            if !error.is_empty() { <p>{ announce::render_error_and_read_aloud(&error) }</p> }
+            if !error.is_empty() { <p>{ announce::render_error_and_read_aloud((*error).clone()) }</p> }
             if let CaptionTarget::Existing(_) = target {
                 <Button size={Size::Small} variant={Variant::Quiet} onclick={save.reform(|_| AttrValue::default())}>{ strings.remove_caption }</Button>
             }
