@@ -62,7 +62,7 @@ test("console: the keyboard replays and undoes from a command, and the past asks
   // The first stop is the earlier command's *Why?* button.
   await press("ArrowUp", "ArrowUp", "Enter");
   await expect(margin(2)).toHaveAttribute("aria-expanded", "true");
-  await press("Tab", "Tab", "Tab");
+  await press("Tab", "Tab", "Tab", "Tab");
   await expect(user.button("Undo this and later")).toBeFocused();
   await press("Enter");
   await revision(user).toBe(2);

@@ -84,8 +84,9 @@ async fn open_link_with(
             host.play_as_demonstration();
         }
     }
-    // A reload opens an unchanged shared session from its link again.
+    // A reload opens an unchanged shared session from its link again, which is then a relative URL.
     let stays_dismissed = opened
+        && source.starts_with(['?', '#'])
         && super::sessions::was_notice_dismissed_for(
             &Route::parse(source).fragment().unwrap_or_default(),
         );

@@ -125,11 +125,9 @@ impl Place {
         crate::lecture_items::item_of(self.content())?.load()
     }
 
-    /// Whether this part is a demonstration, and the playground shows another session.
-    fn lacks_demonstration(&self, host: &Host) -> bool {
+    fn is_demonstration(&self) -> bool {
         matches!(self.content(), Content::Own(OwnPart::Demo, _))
             && self.screen() == Screen::Playground
-            && !host.has_demonstration()
     }
 
     /// Identifies this part, and the direction in which it was left.
@@ -218,11 +216,13 @@ pub fn turn_page(host: &Host, direction: Direction) -> bool {
     let Some(place) = Place::current() else {
         return press();
     };
-    if host.screen_request().is_some() {
+    // A demonstration's player appears a moment before the router has handled the part's URL.
+    let shows_player = place.is_demonstration() && host.has_demonstration();
+    if host.screen_request().is_some() && !shows_player {
         return true;
     }
     if place.screen().is_same_page(&Route::current().screen()) {
-        if place.lacks_demonstration(host) {
+        if place.is_demonstration() && !host.has_demonstration() {
             place.open(host, Some(Direction::Forward));
         } else if !press() {
             place.leave(host, direction);
