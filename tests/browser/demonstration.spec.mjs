@@ -144,3 +144,19 @@ test("demonstration: a saved page has the captions, events and pictures, and no 
   await expect(page.locator(".event").last()).toContainText("Lease A expired");
   await page.close();
 });
+
+test("lecture: a long slide scrolls to its answer, and the planner finds a lesson by its text", async ({
+  browser,
+  appUrl,
+}) => {
+  const slide = encodeURIComponent(`Title\n${"- a point\n".repeat(40)}\n> The answer`);
+  const user = await Learner.open(browser, appUrl, { query: `&plan=1_text.2.${slide}_end` });
+  await user.page.getByRole("searchbox").fill("lease leader dies");
+  await expect(user.page.locator(".plan__additions").getByRole("button").first()).toHaveText(
+    /^Lesson.*(lease|leader)/i,
+  );
+  await user.button("Present").click();
+  await user.button("Show the answer").click();
+  await expect(user.page.locator(".slide-answer")).toBeInViewport();
+  await user.leave();
+});

@@ -90,7 +90,7 @@ async function editedPlan(browser, base) {
   await teacher.button("Remove: What to remember").click();
   await teacher.button("Undo").click();
   await page.reload();
-  await page.getByRole("heading", { name: /parts, 47 min/ }).waitFor();
+  await page.getByRole("heading", { name: /parts, 42 min/ }).waitFor();
   await teacher
     .byTestId("lecture-notes")
     .getByText(/Answer: [ABC]. Only web\/load/)
