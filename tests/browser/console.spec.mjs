@@ -75,7 +75,7 @@ test("console: the keyboard replays and undoes from a command, and the past asks
   await user.advance(120_000);
   await user.type("etcdctl put a 4");
   await margin(2).press("Enter");
-  await press("Tab", "Tab");
+  await press("Tab", "Tab", "Tab");
   await expect(user.button("Replay from here")).toBeFocused();
   await press("Enter");
   await expect(user.byTestId("status")).toHaveAttribute("data-past", "true");

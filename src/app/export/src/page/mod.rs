@@ -25,7 +25,7 @@ sentences! {
     Title "etcdscope session", "etcdscope 会话";
     Replay "Replay this session in etcdscope", "在 etcdscope 中重放此会话";
     Simulated "Recorded on a simulated etcd cluster. Times are simulated.", "在模拟的 etcd 集群上录制，时间均为模拟时间。";
-    WhatIf(change: String) "What if: {change}", "如果：{change}";
+    WhatIf(change: String) "What if: {change}", "假如：{change}";
     Since(time: String) "The same as above until {time}, and then:", "{time} 之前与上文相同，之后：";
     Omitted(lines: u64) "… {lines} more lines", "… 省略 {lines} 行";
     Keys(revision: u64) "Keys at revision {revision}", "revision {revision} 时的 key";

@@ -303,12 +303,12 @@ mod tests {
 
     #[test]
     fn trimming_a_lesson_changes_its_minutes_in_proportion() {
-        // The first is the estimate for five steps, and comes back with them.
-        for (minutes, expected) in [(8, [3, 2, 8]), (20, [8, 4, 20]), (0, [0; 3])] {
+        // The first is the estimate for four steps, and comes back with them.
+        for (minutes, expected) in [(6, [3, 2, 6]), (20, [10, 5, 20]), (0, [0; 3])] {
             let mut part =
                 Part::parse(&format!("lesson.{minutes}.core-keys")).expect("it is valid");
-            let trimmed = [1..=2, 4..=4, 0..=4].map(|steps| {
-                part.trim(|_| steps, 5);
+            let trimmed = [1..=2, 3..=3, 0..=3].map(|steps| {
+                part.trim(|_| steps, 4);
                 part.minutes
             });
             assert_eq!(trimmed, expected);

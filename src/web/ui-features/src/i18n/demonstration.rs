@@ -11,7 +11,7 @@ ui_base::texts! {
     find_out: &'static str = "Find out", "揭晓";
     again: &'static str = "Start again", "从头再看";
     resume: &'static str = "Back to the demo", "回到演示";
-    leave: &'static str = "Leave the demonstration", "退出演示";
+    leave: &'static str = "Leave the demonstration", "关闭播放器";
     /// Takes the step, and the number of steps.
     position: fn(usize, usize) -> String = |step, steps| format!("{step} of {steps}"), |step, steps| format!("{step} / {steps}");
     /// Stands in for a caption at the start.
