@@ -1,6 +1,6 @@
 //! The author's remarks on moments of a branch.
 //!
-//! A caption is no input, so adding or changing one changes no state and moves no fork. A fork starts with a
+//! A caption is not an input, so editing one affects neither the state nor the fork points. A fork starts with a
 //! copy of the captions up to its position.
 
 use std::sync::Arc;

@@ -205,7 +205,7 @@ impl Host {
         origins.rfind(|origin| origin.is_foreign() != self.is_foreign_session())
     }
 
-    /// Whether the user had done anything of their own when the active session was opened.
+    /// Whether this tab has an inactive session that the user created and has added to.
     pub fn has_own_session(&self) -> bool {
         let inactive = self.inner.sessions.inactive.borrow();
         let is_used = |other: &&InactiveSession| {

@@ -72,8 +72,8 @@ impl Demonstration {
         self.steps.len() - 1
     }
 
-    /// The start has the first step's caption as its topic. An event without a caption of its own is named once it
-    /// `has_happened`, in place of the earlier caption.
+    /// Returns the text that the player shows for a step. Step 0 shows the caption of step 1. An event without a
+    /// caption shows its own sentence if `has_happened` is set, and the previous caption otherwise.
     pub fn text(&self, index: usize, has_happened: bool) -> StepText {
         let (step, log) = (&self.steps[index], self.recorded.event_log());
         let entry = step.entry.and_then(|index| {
